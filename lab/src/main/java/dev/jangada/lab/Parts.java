@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The real programs that the lab runs, built once by the script {@code lab/parts} and kept in a cache. */
 public final class Parts {
 
-    private static final ConcurrentHashMap<String, Path> FOUND = new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<String, String> FOUND = new ConcurrentHashMap<>();
 
     private Parts() {}
 
@@ -19,7 +19,17 @@ public final class Parts {
      * @throws LabException with what the script said, if there is no such part or it cannot be built
      */
     public static Path path(String part) {
-        return FOUND.computeIfAbsent(part, Parts::build);
+        return Path.of(FOUND.computeIfAbsent(part, Parts::build));
+    }
+
+    /** The Kubernetes version that the lab runs, for example {@code v1.34.3}. The Maven profile {@code full} selects the newest. */
+    public static String kubernetesVersion() {
+        return FOUND.computeIfAbsent("kubernetes-version", Parts::build);
+    }
+
+    /** The minor version in {@link #kubernetesVersion()}, for example 34. */
+    public static int kubernetesMinor() {
+        return Integer.parseInt(kubernetesVersion().split("\\.", -1)[1]);
     }
 
     /** The root of the source tree, where {@code lab/parts} lies. */
@@ -46,7 +56,7 @@ public final class Parts {
                 .resolve("jangada-lab");
     }
 
-    private static Path build(String part) {
+    private static String build(String part) {
         if ("none".equals(System.getProperty("jangada.parts"))) {
             throw new LabException("the quick tests run no real programs, and this one wants " + part
                     + ": its class is to be marked @Lab, @Standalone or @Tag(\"lab\")");
@@ -56,6 +66,6 @@ public final class Parts {
         if (result.exit() != 0) {
             throw new LabException(result.stderr().strip());
         }
-        return Path.of(result.stdout().strip().substring(part.length() + 1));
+        return result.stdout().strip().substring(part.length() + 1);
     }
 }
