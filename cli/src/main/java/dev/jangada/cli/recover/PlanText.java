@@ -68,6 +68,7 @@ record PlanText(Terminal terminal, RecoveryPlan plan) {
             case SEND_DATA -> RecoverMessage.STEP_SEND_DATA;
             case REPLACE_DATA -> RecoverMessage.STEP_REPLACE_DATA;
             case SET_DATA_ASIDE -> RecoverMessage.STEP_SET_DATA_ASIDE;
+            case REMOVE_MEMBERS -> RecoverMessage.STEP_REMOVE_MEMBERS;
             case JOIN_MEMBER -> RecoverMessage.STEP_JOIN_MEMBER;
             case START_ETCD -> RecoverMessage.STEP_START_ETCD;
             case COMPARE_DATA -> RecoverMessage.STEP_COMPARE_DATA;

@@ -46,6 +46,8 @@ enum RecoverMessage implements Message {
     STEP_REPLACE_DATA,
     /** What a step does: hosts, name of the old data. */
     STEP_SET_DATA_ASIDE,
+    /** What a step does. */
+    STEP_REMOVE_MEMBERS,
     /** What a step does: hosts. */
     STEP_JOIN_MEMBER,
     /** What a step does: hosts. */

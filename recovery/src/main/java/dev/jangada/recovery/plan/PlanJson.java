@@ -42,9 +42,29 @@ public final class PlanJson {
         strings(root.putArray("gone"), plan.gone());
         ObjectNode moved = root.putObject("movedAddresses");
         new TreeMap<>(plan.moved()).forEach(moved::put);
-        ArrayNode members = root.putArray("members");
-        for (PlannedMember member : plan.members()) {
-            ObjectNode node = members.addObject();
+        members(root.putArray("members"), plan.members());
+        members(root.putArray("eventsMembers"), plan.eventsMembers());
+        ArrayNode stale = root.putArray("staleMembers");
+        for (StaleMember member : plan.staleMembers()) {
+            strings(stale.addObject().put("id", Long.toHexString(member.id())).putArray("peerUrls"), member.peerUrls());
+        }
+        strings(root.putArray("supersededHosts"), plan.supersededHosts());
+        plan.target().cluster().ifPresent(name -> root.put("cluster", name));
+        ObjectNode machines = root.putObject("machines");
+        new TreeMap<>(plan.target().machines())
+                .forEach((host, machine) -> machines.putObject(host)
+                        .put("address", machine.address())
+                        .put("identity", machine.identity()));
+        ArrayNode steps = root.putArray("steps");
+        for (PlannedStep step : plan.steps()) {
+            strings(steps.addObject().put("step", step.type().code()).putArray("hosts"), step.hosts());
+        }
+        return root;
+    }
+
+    private static void members(ArrayNode array, List<PlannedMember> members) {
+        for (PlannedMember member : members) {
+            ObjectNode node = array.addObject();
             node.put("host", member.host()).put("name", member.name()).put("unit", member.unit());
             strings(node.putArray("peerUrls"), member.peerUrls());
             member.settings().ifPresent(file -> node.put("settings", file));
@@ -57,11 +77,6 @@ public final class PlanJson {
                             .put("certificate", files.certificate())
                             .put("key", files.key()));
         }
-        ArrayNode steps = root.putArray("steps");
-        for (PlannedStep step : plan.steps()) {
-            strings(steps.addObject().put("step", step.type().code()).putArray("hosts"), step.hosts());
-        }
-        return root;
     }
 
     private static void strings(ArrayNode array, List<String> values) {
@@ -101,10 +116,34 @@ public final class PlanJson {
                     steps(root.path("steps")),
                     List.of(),
                     List.of(),
-                    Duration.ofSeconds(root.path("expectedOutageSeconds").asLong()));
+                    Duration.ofSeconds(root.path("expectedOutageSeconds").asLong()),
+                    staleMembers(root.path("staleMembers")),
+                    members(root.path("eventsMembers")),
+                    strings(root.path("supersededHosts")),
+                    target(root));
         } catch (IllegalArgumentException e) {
             throw new Problem(e, ExitCode.FAILED, PlanMessage.NO_PLAN, name);
         }
+    }
+
+    private static List<StaleMember> staleMembers(JsonNode array) {
+        var members = new ArrayList<StaleMember>();
+        for (JsonNode node : array) {
+            members.add(new StaleMember(Long.parseUnsignedLong(text(node, "id"), 16), strings(node.path("peerUrls"))));
+        }
+        return members;
+    }
+
+    private static PlanTarget target(JsonNode root) {
+        Map<String, PlanTarget.Machine> machines = new HashMap<>();
+        for (Map.Entry<String, JsonNode> host : root.path("machines").properties()) {
+            JsonNode node = host.getValue();
+            machines.put(
+                    host.getKey(),
+                    new PlanTarget.Machine(
+                            text(node, "address"), node.path("identity").asText()));
+        }
+        return new PlanTarget(optional(root, "cluster"), machines);
     }
 
     private static Map<String, String> moved(JsonNode object) {

@@ -423,7 +423,7 @@ public final class Planner {
                     survey.pki().different().isEmpty() ? null : survey.pki().different();
                 case COPY_DATA -> survivor.stream().map(HostSurvey::name).toList();
                 case WRITE_DATA, COMPARE_DATA, AWAIT_LEASES -> List.of();
-                case SET_DATA_ASIDE, JOIN_MEMBER -> null;
+                case SET_DATA_ASIDE, REMOVE_MEMBERS, JOIN_MEMBER -> null;
             };
             if (hosts == null) {
                 continue;

@@ -3,6 +3,7 @@ package dev.jangada.recovery.plan;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,10 @@ import java.util.stream.Stream;
  * @param obstacles why it cannot be executed; none if it can
  * @param warnings what the user should know
  * @param outage how long the API is expected to be away
+ * @param staleMembers the entries that are removed from the member list of a running cluster, apart from those of joining hosts
+ * @param eventsMembers the members of the separate etcd cluster for events, if the recovery checks it
+ * @param supersededHosts the hosts whose old data is known to hold nothing that the recovered cluster lacks; only that may be deleted afterwards
+ * @param target the cluster and the machines that the plan was made for
  */
 public record RecoveryPlan(
         String id,
@@ -38,7 +43,11 @@ public record RecoveryPlan(
         List<PlannedStep> steps,
         List<LocalizedMessage> obstacles,
         List<LocalizedMessage> warnings,
-        Duration outage) {
+        Duration outage,
+        List<StaleMember> staleMembers,
+        List<PlannedMember> eventsMembers,
+        List<String> supersededHosts,
+        PlanTarget target) {
 
     /** Copies the lists. */
     public RecoveryPlan {
@@ -48,6 +57,146 @@ public record RecoveryPlan(
         steps = List.copyOf(steps);
         obstacles = List.copyOf(obstacles);
         warnings = List.copyOf(warnings);
+        staleMembers = List.copyOf(staleMembers);
+        eventsMembers = List.copyOf(eventsMembers);
+        supersededHosts = List.copyOf(supersededHosts);
+    }
+
+    /** A plan without the parts that the {@code with} methods add. */
+    public RecoveryPlan(
+            String id,
+            RecoveryCase type,
+            Optional<String> survivor,
+            Optional<String> source,
+            String token,
+            long seenRevision,
+            List<String> gone,
+            Map<String, String> moved,
+            List<PlannedMember> members,
+            List<PlannedStep> steps,
+            List<LocalizedMessage> obstacles,
+            List<LocalizedMessage> warnings,
+            Duration outage) {
+        this(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                steps,
+                obstacles,
+                warnings,
+                outage,
+                List.of(),
+                List.of(),
+                List.of(),
+                PlanTarget.UNKNOWN);
+    }
+
+    /** The same plan, with a step that removes these entries from the member list. */
+    public RecoveryPlan withStaleMembers(List<StaleMember> stale) {
+        return new RecoveryPlan(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                stale.isEmpty() ? steps : stepsWith(StepType.REMOVE_MEMBERS),
+                obstacles,
+                warnings,
+                outage,
+                stale,
+                eventsMembers,
+                supersededHosts,
+                target);
+    }
+
+    /** The same plan for a cluster with a separate etcd for events. */
+    public RecoveryPlan withEventsMembers(List<PlannedMember> events) {
+        return new RecoveryPlan(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                steps,
+                obstacles,
+                warnings,
+                outage,
+                staleMembers,
+                events,
+                supersededHosts,
+                target);
+    }
+
+    /** The same plan, with the hosts whose old data may be deleted afterwards. */
+    public RecoveryPlan withSupersededHosts(List<String> hosts) {
+        return new RecoveryPlan(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                steps,
+                obstacles,
+                warnings,
+                outage,
+                staleMembers,
+                eventsMembers,
+                hosts,
+                target);
+    }
+
+    /** The same plan, bound to a cluster and its machines. */
+    public RecoveryPlan withTarget(PlanTarget other) {
+        return new RecoveryPlan(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                steps,
+                obstacles,
+                warnings,
+                outage,
+                staleMembers,
+                eventsMembers,
+                supersededHosts,
+                other);
+    }
+
+    /** The steps with one more that runs from the workstation. A plan without steps stays empty. */
+    private List<PlannedStep> stepsWith(StepType added) {
+        return steps.isEmpty() || has(added)
+                ? steps
+                : Stream.concat(steps.stream(), Stream.of(new PlannedStep(added, List.of())))
+                        .sorted(Comparator.comparing(PlannedStep::type))
+                        .toList();
+    }
+
+    /** Whether the plan has a step. */
+    public boolean has(StepType wanted) {
+        return steps.stream().anyMatch(step -> step.type() == wanted);
     }
 
     /** The rest of it, if hosts are lost while it is executed. The others still are a majority of the new cluster, or it will not start. */
@@ -65,7 +214,18 @@ public record RecoveryPlan(
                 steps.stream().map(step -> step.without(lost)).toList(),
                 obstacles,
                 warnings,
-                outage);
+                outage,
+                Stream.concat(
+                                staleMembers.stream(),
+                                members.stream()
+                                        .filter(member -> !isNewCluster() && lost.contains(member.host()))
+                                        .map(member -> new StaleMember(0, member.peerUrls())))
+                        .toList(),
+                eventsMembers.stream()
+                        .filter(member -> !lost.contains(member.host()))
+                        .toList(),
+                supersededHosts,
+                target);
     }
 
     /** Whether it can be executed. */
@@ -75,7 +235,7 @@ public record RecoveryPlan(
 
     /** Whether all members get new data; otherwise the cluster goes on, and takes members in. */
     public boolean isNewCluster() {
-        return steps.stream().anyMatch(step -> step.type() == StepType.WRITE_DATA);
+        return has(StepType.WRITE_DATA);
     }
 
     /** The member on a host; empty if there is none. */

@@ -22,6 +22,8 @@ public enum StepType {
     REPLACE_DATA("replace-data"),
     /** Moves the old data aside. */
     SET_DATA_ASIDE("set-data-aside"),
+    /** Removes stale entries from the member list of the running cluster. */
+    REMOVE_MEMBERS("remove-members"),
     /** Starts etcd. */
     START_ETCD("start-etcd"),
     /** Adds a member to the running cluster, and starts it without data. */

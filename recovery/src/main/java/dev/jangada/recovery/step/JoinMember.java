@@ -37,15 +37,11 @@ record JoinMember(Workplace work, String host) implements Step {
     @Override
     public void run() {
         PlannedMember joining = work.member(host);
-        // The living members come first.
-        try (MemberConnection other = work.connect(work.plan().members().getFirst())) {
+        // A plan without stale members has no step of its own for this.
+        new RemoveMembers(work).run();
+        try (MemberConnection other = work.connectToRunningMember()) {
             var changes = new MemberChanges(other.client(), other.endpoint());
-            Optional<Member> listed = listed(other);
-            Optional<Member> own =
-                    listed.filter(entry -> isOwn(entry, work.etcd(host).hasBegun()));
-            if (own.isEmpty()) {
-                listed.ifPresent(old -> changes.remove(old.id()));
-            }
+            Optional<Member> own = listed(other);
             Member added = own.orElseGet(() -> changes.addLearner(joining.peerUrls()));
             work.etcd(host).join(initialCluster(other.client().members(), joining));
             if (joining.isStaticPod()) {
@@ -63,7 +59,7 @@ record JoinMember(Workplace work, String host) implements Step {
      * @param hasBegun whether this recovery has started the member without its old data
      */
     static boolean isOwn(Member entry, boolean hasBegun) {
-        return entry.learner() || hasBegun;
+        return hasBegun || (entry.learner() && entry.name().isEmpty());
     }
 
     /** A member that has never started has no name in the list yet. */

@@ -131,6 +131,12 @@ record Workplace(
         return directory.resolveSibling(directory.getFileName() + ".unfinished");
     }
 
+    /** Connects to a member of the cluster that others join; the caller closes the connection. */
+    MemberConnection connectToRunningMember() {
+        // The plan lists the running members first.
+        return connect(plan.members().getFirst());
+    }
+
     /** Connects to a running member; the caller closes the connection. */
     MemberConnection connect(PlannedMember member) {
         return MemberConnection.open(hosts.get(member.host()), member.clientUrl(), member.clientFiles(), ANSWER);

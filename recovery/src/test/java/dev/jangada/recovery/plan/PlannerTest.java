@@ -179,6 +179,7 @@ class PlannerTest {
                 .containsExactlyElementsOf(Stream.of(StepType.values())
                         .filter(type -> type != StepType.JOIN_MEMBER
                                 && type != StepType.SET_DATA_ASIDE
+                                && type != StepType.REMOVE_MEMBERS
                                 && type != StepType.RESTORE_CERTIFICATES)
                         .toList());
     }

@@ -99,7 +99,10 @@ class InterruptedStepsTest {
                         .toList(),
                 Stream.of(StepType.values())
                         .filter(type -> !List.of(
-                                        StepType.RESTORE_CERTIFICATES, StepType.SET_DATA_ASIDE, StepType.JOIN_MEMBER)
+                                        StepType.RESTORE_CERTIFICATES,
+                                        StepType.SET_DATA_ASIDE,
+                                        StepType.REMOVE_MEMBERS,
+                                        StepType.JOIN_MEMBER)
                                 .contains(type))
                         .map(type -> new PlannedStep(
                                 type,

@@ -97,6 +97,7 @@ enum HostsPageMessage implements Message {
     STEP_SEND_DATA,
     STEP_REPLACE_DATA,
     STEP_SET_DATA_ASIDE,
+    STEP_REMOVE_MEMBERS,
     STEP_START_ETCD,
     STEP_JOIN_MEMBER,
     STEP_COMPARE_DATA,

@@ -259,6 +259,7 @@ record RecoveryPage(ClusterData data) {
             case SEND_DATA -> HostsPageMessage.STEP_SEND_DATA;
             case REPLACE_DATA -> HostsPageMessage.STEP_REPLACE_DATA;
             case SET_DATA_ASIDE -> HostsPageMessage.STEP_SET_DATA_ASIDE;
+            case REMOVE_MEMBERS -> HostsPageMessage.STEP_REMOVE_MEMBERS;
             case START_ETCD -> HostsPageMessage.STEP_START_ETCD;
             case JOIN_MEMBER -> HostsPageMessage.STEP_JOIN_MEMBER;
             case COMPARE_DATA -> HostsPageMessage.STEP_COMPARE_DATA;

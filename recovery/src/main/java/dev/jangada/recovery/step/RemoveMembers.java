@@ -1,0 +1,45 @@
+package dev.jangada.recovery.step;
+
+import dev.jangada.etcd.client.Member;
+import dev.jangada.etcd.client.MemberChanges;
+import dev.jangada.recovery.MemberConnection;
+import dev.jangada.recovery.plan.StepType;
+import java.util.Comparator;
+
+/**
+ * Removes the stale entries of the plan, and the old entries of all joining hosts, from the member list. They must all be removed before the
+ * first member is added: etcd allows one learner at a time, and before 3.5.30 and 3.6.11 it adds a member only while all voters are connected.
+ */
+record RemoveMembers(Workplace work) implements Step {
+
+    @Override
+    public boolean isDone() {
+        return false;
+    }
+
+    @Override
+    public void run() {
+        try (MemberConnection running = work.connectToRunningMember()) {
+            var changes = new MemberChanges(running.client(), running.endpoint());
+            running.client().members().stream()
+                    .filter(this::isRemoved)
+                    // etcd refuses a removal that leaves too few started members, so those without a name go first.
+                    .sorted(Comparator.comparing(Member::name))
+                    .forEach(entry -> changes.remove(entry.id()));
+        }
+    }
+
+    private boolean isRemoved(Member entry) {
+        return work.plan().staleMembers().stream().anyMatch(stale -> stale.matches(entry))
+                || work.plan().hostsOf(StepType.JOIN_MEMBER).stream()
+                        .filter(host -> entry.peerUrls().stream()
+                                .anyMatch(work.member(host).peerUrls()::contains))
+                        .anyMatch(
+                                host -> !JoinMember.isOwn(entry, work.etcd(host).hasBegun()));
+    }
+
+    @Override
+    public void undo() {
+        // etcd never accepts a removed member ID again. The result of an abort says so.
+    }
+}
