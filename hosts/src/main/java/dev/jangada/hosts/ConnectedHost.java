@@ -4,6 +4,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,16 @@ public interface ConnectedHost extends AutoCloseable {
 
     /** The IP address or DNS name. */
     String address();
+
+    /** The address, port, user and host key of the connection; empty if the host is not connected over SSH. */
+    default Optional<SshEndpoint> sshEndpoint() {
+        return Optional.empty();
+    }
+
+    /** The {@code ssh} command line that reaches this host, for advice. */
+    default SshCommand sshCommand() {
+        return new SshCommand(List.of("ssh", address()), false);
+    }
 
     /**
      * Runs a command and passes its output on while it runs.

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 
@@ -34,6 +35,11 @@ public final class HostKey {
         Buffer buffer = new ByteArrayBuffer();
         buffer.putRawPublicKey(key);
         return new HostKey(buffer.getCompactData());
+    }
+
+    /** The key itself, or the key in a certificate. */
+    static HostKey plain(PublicKey key) {
+        return of(key instanceof OpenSshCertificate certificate ? certificate.getCertPubKey() : key);
     }
 
     /**

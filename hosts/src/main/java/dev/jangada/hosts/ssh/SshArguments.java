@@ -1,5 +1,6 @@
 package dev.jangada.hosts.ssh;
 
+import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.ansible.ShellWords;
 import dev.jangada.problem.Problem;
 import java.util.List;
@@ -56,6 +57,14 @@ final class SshArguments {
         }
     }
 
+    /** Reads the connection settings of a host, and then its SSH arguments. */
+    static SshArguments of(Host host, SshOptions options) {
+        host.port().ifPresent(port -> options.add("port", List.of(port.toString()), host.name()));
+        host.user().ifPresent(user -> options.add("user", List.of(user), host.name()));
+        host.keyFile().ifPresent(key -> options.add("identityfile", List.of(key.toString()), host.name()));
+        return new SshArguments(host.sshArguments(), options, host.name());
+    }
+
     private void take(char option, String value) {
         switch (option) {
             case 'o' -> options.addLine(value, where);
@@ -66,6 +75,7 @@ final class SshArguments {
             case 'b' -> options.add("bindaddress", List.of(value), where);
             case 'B' -> options.add("bindinterface", List.of(value), where);
             case 'I' -> options.add("pkcs11provider", List.of(value), where);
+            case 'P' -> options.add("tag", List.of(value), where);
             case 'F' -> configFile = value;
             case 'W' -> passesOnTo = value;
             default -> {

@@ -2,6 +2,7 @@ package dev.jangada.hosts.ssh;
 
 import dev.jangada.concurrent.Workers;
 import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.SshCommand;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -22,6 +23,7 @@ public final class SshConnector implements AutoCloseable {
     public static final Duration USUAL_LIMIT = Duration.ofSeconds(15);
 
     private final SshPrompt prompt;
+    private final Optional<Host> bastion;
     private final SshTargets targets;
     private final SshSessions sessions;
 
@@ -37,6 +39,7 @@ public final class SshConnector implements AutoCloseable {
     public SshConnector(
             SshUser user, SshPrompt prompt, Map<String, String> fingerprints, Optional<Host> bastion, Duration limit) {
         this.prompt = new OneAtATime(prompt);
+        this.bastion = bastion;
         this.targets = new SshTargets(user, bastion);
         this.sessions = new SshSessions(this.prompt, Map.copyOf(fingerprints), limit);
     }
@@ -48,7 +51,9 @@ public final class SshConnector implements AutoCloseable {
      */
     public ConnectedHost connect(Host host) {
         SshTarget target = targets.of(host);
-        return new SshHost(target, sessions.connect(target, host.password()), host.become(), prompt);
+        var command = new SshCommand(
+                SshCommands.of(host, bastion).words(), target.user().equals("root"));
+        return new SshHost(sessions.connect(target, host.password()), command, host.become(), prompt);
     }
 
     /**

@@ -4,6 +4,8 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostPort;
+import dev.jangada.hosts.SshCommand;
+import dev.jangada.hosts.SshEndpoint;
 import dev.jangada.hosts.inventory.Become;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -18,6 +20,7 @@ final class SshHost implements ConnectedHost {
 
     private final SshTarget target;
     private final HostSession session;
+    private final SshCommand sshCommand;
     private final SudoHost root;
     private final Queue<HostPort> relays = new ConcurrentLinkedQueue<>();
 
@@ -26,8 +29,9 @@ final class SshHost implements ConnectedHost {
      *
      * @param become how the SSH user gets root's rights
      */
-    SshHost(SshTarget target, HostSession session, Become become, SshPrompt prompt) {
-        this.target = target;
+    SshHost(HostSession session, SshCommand sshCommand, Become become, SshPrompt prompt) {
+        this.target = session.target();
+        this.sshCommand = sshCommand;
         this.session = session;
         this.root = new SudoHost(this, target.user(), become, prompt);
     }
@@ -40,6 +44,17 @@ final class SshHost implements ConnectedHost {
     @Override
     public String address() {
         return target.host();
+    }
+
+    @Override
+    public Optional<SshEndpoint> sshEndpoint() {
+        String fingerprint = HostKey.plain(session.getServerKey()).fingerprint();
+        return Optional.of(new SshEndpoint(target.user(), target.host(), target.port(), fingerprint));
+    }
+
+    @Override
+    public SshCommand sshCommand() {
+        return sshCommand;
     }
 
     @Override

@@ -50,10 +50,7 @@ final class SshTargets {
      */
     SshTarget of(Host host) {
         var options = new SshOptions();
-        host.port().ifPresent(port -> options.add("port", List.of(port.toString()), host.name()));
-        host.user().ifPresent(user -> options.add("user", List.of(user), host.name()));
-        host.keyFile().ifPresent(key -> options.add("identityfile", List.of(key.toString()), host.name()));
-        var arguments = new SshArguments(host.sshArguments(), options, host.name());
+        SshArguments arguments = SshArguments.of(host, options);
         Optional<SshTarget> usualWay =
                 bastion.filter(way -> !way.name().equals(host.name())).map(this::of);
         return resolve(host.name(), host.address(), options, arguments.configFile(), usualWay, 1);

@@ -3,6 +3,8 @@ package dev.jangada.hosts.ssh;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.SshCommand;
+import dev.jangada.hosts.SshEndpoint;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -61,6 +63,16 @@ final class SudoHost implements ConnectedHost {
     @Override
     public String address() {
         return host.address();
+    }
+
+    @Override
+    public Optional<SshEndpoint> sshEndpoint() {
+        return host.sshEndpoint();
+    }
+
+    @Override
+    public SshCommand sshCommand() {
+        return host.sshCommand();
     }
 
     @Override

@@ -7,6 +7,11 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.ConnectedHostContract;
 import dev.jangada.hosts.Content;
+import dev.jangada.hosts.SshCommand;
+import dev.jangada.hosts.SshEndpoint;
+import dev.jangada.hosts.inventory.Become;
+import dev.jangada.hosts.inventory.Host;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.SshServer;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
@@ -24,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -254,5 +260,36 @@ class SshHostTest extends ConnectedHostContract {
         } else {
             assertThat(host.asRoot()).isNotSameAs(host);
         }
+    }
+
+    @Test
+    void theEndpointIsTheOneThatIsReallyUsed() {
+        Path config = user.write("alias", "Host alias\nHostName 127.0.0.1\nPort " + server.port() + "\n");
+        Host alias = TestUser.host("node1", "alias", Optional.empty(), Optional.empty(), Become.ROOT, "-F" + config);
+        String fingerprint = SshServer.tool(
+                        "ssh-keygen", "-lf", server.publicHostKeys().getFirst().toString())
+                .split(" ", -1)[1];
+        try (ConnectedHost connected = user.connector().connect(alias)) {
+            assertThat(connected.sshEndpoint())
+                    .hasValue(
+                            new SshEndpoint(System.getProperty("user.name"), "127.0.0.1", server.port(), fingerprint));
+        }
+    }
+
+    /** OpenSSH's own client runs the line, through a bastion, and the words arrive unchanged. */
+    @Test
+    void theCommandLineForAdviceWorksInAShell() {
+        Path key = user.newKey("key with space", "ed25519", "", server);
+        String[] arguments = {
+            "-Fnone", "-i" + key, "-oUserKnownHostsFile=" + user.file("known_hosts"), "-oStrictHostKeyChecking=no"
+        };
+        SshCommand command = SshCommands.of(
+                TestUser.host("node1", server.port(), arguments),
+                Optional.of(TestUser.host("bastion", server.port(), arguments)));
+        assertThat(command.login()).contains("ProxyCommand").doesNotContain("StrictHostKeyChecking");
+        assertThat(command.asRoot("id")).startsWith("ssh -t ").endsWith(" 127.0.0.1 sudo id");
+        String line = new SshCommand(command.words(), true).asRoot("printf", "%s|", "a b", "it's $HOME");
+        String path = "PATH=" + Parts.path("ssh").getParent() + ":" + System.getenv("PATH");
+        assertThat(host.output("env", path, "sh", "-c", line)).isEqualTo("a b|it's $HOME|");
     }
 }
