@@ -7,9 +7,7 @@ import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.Layout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -86,11 +84,8 @@ class RecoveredHostsTest {
         secret.putObject("stringData").put("password", "Mark3d-S3cret");
         cluster.api().post(SECRETS, secret);
         SystemdHost first = cluster.host("node1");
-        first.run("etcdctl.sh", "snapshot", "save", "/root/monday.db").orFail();
-        Path monday = Files.write(
-                folder.resolve("monday.db"),
-                Base64.getMimeDecoder()
-                        .decode(first.run("base64", "/root/monday.db").orFail()));
+        Path monday = folder.resolve("monday.db");
+        var _ = cluster.etcdctl("node1", "snapshot", "save", monday.toString()).orFail();
         try (Informer informer = Informer.of(served, CONFIG_MAPS)) {
             cluster.api().delete(CONFIG_MAPS + "/deleted-later");
             cluster.api().post(CONFIG_MAPS, TestObjects.object("ConfigMap", "created-later"));

@@ -3,8 +3,10 @@ package dev.jangada.lab;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,14 +71,32 @@ public final class HostNetwork {
         }
     }
 
+    /**
+     * Makes a network with given addresses.
+     *
+     * @param subnet {@code address(0)} of an earlier network; it must be {@link #isFree free}
+     */
+    public static HostNetwork create(Path folder, String subnet, boolean detached) {
+        var network = new HostNetwork(folder, subnet.substring(0, subnet.lastIndexOf('.') + 1), detached);
+        if (!network.part.alive()) {
+            throw network.part.failure("has ended");
+        }
+        InotifyLimit.ofMachine().raise();
+        return network;
+    }
+
+    /** Whether this machine has no route to a /24 subnet, for example {@code 10.160.7.0}. */
+    public static boolean isFree(String subnet) {
+        int number = ByteBuffer.wrap(Inet4Address.ofLiteral(subnet).getAddress()).getInt();
+        return Route.all().stream().noneMatch(route -> route.overlaps(number));
+    }
+
     private static String freePrefix() {
-        List<Route> routes = Route.all();
         var random = ThreadLocalRandom.current();
         while (true) {
-            int second = random.nextInt(FIRST, LAST + 1);
-            int third = random.nextInt(256);
-            if (routes.stream().noneMatch(route -> route.overlaps(10 << 24 | second << 16 | third << 8))) {
-                return "10." + second + "." + third + ".";
+            String prefix = "10." + random.nextInt(FIRST, LAST + 1) + "." + random.nextInt(256) + ".";
+            if (isFree(prefix + 0)) {
+                return prefix;
             }
         }
     }

@@ -23,7 +23,7 @@ final class ClusterSetup {
 
     /** Waits for the API server and the nodes, and gives administrators their rights and masters their role. */
     static void run(Api api, List<Node> nodes) {
-        Wait.until(PATIENCE, () -> api.answers("/readyz"), () -> new LabException(api.server() + " is not ready"));
+        awaitReady(api);
         ObjectNode binding = Json.object();
         binding.putObject("metadata").put("name", "kubeadm:cluster-admins");
         binding.putObject("roleRef")
@@ -50,6 +50,10 @@ final class ClusterSetup {
             }
             var _ = api.patch("/api/v1/nodes/" + master.name(), role);
         });
+    }
+
+    static void awaitReady(Api api) {
+        Wait.until(PATIENCE, () -> api.answers("/readyz"), () -> new LabException(api.server() + " is not ready"));
     }
 
     /** Waits until all nodes are ready, and their kubelets have said so since that time: what the API has may be older. */

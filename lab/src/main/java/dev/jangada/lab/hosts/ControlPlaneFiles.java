@@ -21,21 +21,37 @@ final class ControlPlaneFiles {
     private static final String PODS = "10.233.64.0/18";
 
     private final List<Node> masters;
-    private final EtcdFiles etcd;
+    private final ExternalEtcd etcd;
     private final boolean encrypted;
     private final Authority authority = Authority.create("kubernetes");
     private final Authority frontProxy = Authority.create("front-proxy-ca");
     /** Only its key pair matters: tokens are signed with it. */
     private final Identity serviceAccounts = authority.client("service-accounts");
 
-    private final String encryptionKey;
+    private final String encryptionConfiguration = newEncryptionConfiguration();
 
-    ControlPlaneFiles(List<Node> masters, EtcdFiles etcd, boolean encrypted) {
+    ControlPlaneFiles(List<Node> masters, ExternalEtcd etcd, boolean encrypted) {
         this.masters = masters;
         this.etcd = etcd;
         this.encrypted = encrypted;
-        this.encryptionKey = Base64.getEncoder()
-                .encodeToString(UUID.randomUUID().toString().replace("-", "").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** An EncryptionConfiguration for Secrets, with a new key. */
+    static String newEncryptionConfiguration() {
+        byte[] key = UUID.randomUUID().toString().replace("-", "").getBytes(StandardCharsets.US_ASCII);
+        return """
+                kind: EncryptionConfiguration
+                apiVersion: apiserver.config.k8s.io/v1
+                resources:
+                  - resources:
+                    - secrets
+                    providers:
+                      - secretbox:
+                          keys:
+                            - name: key
+                              secret: %s
+                      - identity: {}
+                """.formatted(Base64.getEncoder().encodeToString(key));
     }
 
     Authority authority() {
@@ -94,19 +110,7 @@ final class ControlPlaneFiles {
         files.file(CERTIFICATES + "sa.key", 0600, Owner.ROOT, serviceAccounts.keyPem());
         files.file(CERTIFICATES + "sa.pub", 0600, Owner.ROOT, serviceAccounts.publicKeyPem());
         if (encrypted) {
-            files.file(CERTIFICATES + "secrets_encryption.yaml", 0640, Owner.ROOT, """
-                    kind: EncryptionConfiguration
-                    apiVersion: apiserver.config.k8s.io/v1
-                    resources:
-                      - resources:
-                        - secrets
-                        providers:
-                          - secretbox:
-                              keys:
-                                - name: key
-                                  secret: %s
-                          - identity: {}
-                    """.formatted(encryptionKey));
+            files.file(CERTIFICATES + "secrets_encryption.yaml", 0640, Owner.ROOT, encryptionConfiguration);
         }
     }
 
@@ -190,7 +194,6 @@ final class ControlPlaneFiles {
                                 "kubescheduler-config",
                                 HOME + "kubescheduler-config.yaml"),
                         new Probe("HTTPS", "127.0.0.1", "/livez", 10259)));
-        etcd.staticPod(node).ifPresent(pod -> manifest(files, pod));
     }
 
     private StaticPod apiServer(Node node) {

@@ -8,13 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * etcd as a service of systemd, as Kubespray 2.31 leaves it: its environment, certificates, unit and tools. For kubeadm it is external.
  */
-final class ExternalEtcd implements EtcdFiles {
+final class ExternalEtcd {
 
     static final String CERTIFICATES = "/etc/ssl/etcd/ssl/";
     private static final String TOOLS = "/usr/local/bin/";
@@ -42,18 +41,15 @@ final class ExternalEtcd implements EtcdFiles {
         }
     }
 
-    @Override
-    public Authority authority() {
+    Authority authority() {
         return authority;
     }
 
-    @Override
-    public Identity admin(Node node) {
+    Identity admin(Node node) {
         return Objects.requireNonNull(identities.get("admin-" + node.name()));
     }
 
-    @Override
-    public void write(Node node, FirstFiles files) {
+    void write(Node node, FirstFiles files) {
         files.directory("/etc/ssl/etcd", 0755, Owner.ROOT).directory(CERTIFICATES, 0700, Owner.ETCD_FILES);
         identities.forEach((name, identity) -> {
             files.file(CERTIFICATES + name + ".pem", 0640, Owner.ETCD_FILES, identity.certificatePem());
@@ -69,10 +65,10 @@ final class ExternalEtcd implements EtcdFiles {
                 # Ansible managed
                 etcdctl --cacert %1$sca.pem --cert %1$sadmin-%2$s.pem --key %1$sadmin-%2$s-key.pem "$@"
                 """.formatted(CERTIFICATES, node.name()));
-        switch (layout) {
-            case SERVICE -> EtcdService.MAIN.writeUnit(files);
-            case DOCKER -> docker(node, files);
-            case KUBEADM -> throw new IllegalStateException("it runs in pods");
+        if (layout == Layout.DOCKER) {
+            docker(node, files);
+        } else {
+            EtcdService.MAIN.writeUnit(files);
         }
     }
 
@@ -116,13 +112,11 @@ final class ExternalEtcd implements EtcdFiles {
         files.link("/usr/bin/docker", "fake-docker");
     }
 
-    @Override
-    public String certificates() {
+    String certificates() {
         return "/etc/ssl/etcd/ssl";
     }
 
-    @Override
-    public List<String> apiServerFlags(Node node) {
+    List<String> apiServerFlags(Node node) {
         String own = CERTIFICATES + "node-" + node.name();
         var flags = new ArrayList<>(List.of(
                 "--etcd-cafile=" + CERTIFICATES + "ca.pem",
@@ -139,8 +133,7 @@ final class ExternalEtcd implements EtcdFiles {
         return members.stream().map(service::clientUrl).collect(Collectors.joining(between));
     }
 
-    @Override
-    public String kubeadmConfiguration() {
+    String kubeadmConfiguration() {
         return """
                   external:
                       endpoints:
@@ -154,10 +147,5 @@ final class ExternalEtcd implements EtcdFiles {
                         .collect(Collectors.joining("\n")),
                 CERTIFICATES,
                 members.getFirst().name());
-    }
-
-    @Override
-    public Optional<StaticPod> staticPod(Node node) {
-        return Optional.empty();
     }
 }

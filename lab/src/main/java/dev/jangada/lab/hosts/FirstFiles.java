@@ -73,7 +73,8 @@ final class FirstFiles {
                 "/etc/systemd/system/" + service + ".service");
     }
 
-    private Path at(String path) {
+    /** Where a path of the host is on this machine. */
+    Path at(String path) {
         return root.resolve(path.substring(1));
     }
 

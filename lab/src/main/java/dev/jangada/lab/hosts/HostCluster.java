@@ -2,43 +2,42 @@ package dev.jangada.lab.hosts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.lab.Api;
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.EtcdGateway;
 import dev.jangada.lab.EtcdVersion;
 import dev.jangada.lab.HostNetwork;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.Run;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.pki.Authority;
+import dev.jangada.lab.pki.Identity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
- * Real hosts in a network of their own, {@code node1} and so on, laid out as Kubespray does: sshd, and etcd 3.6 with TLS on the masters; if
+ * Real hosts in a network of their own, {@code node1} and so on, in one of the {@link Layout layouts}: sshd, and etcd 3.6 with TLS on the masters; if
  * it is wanted, Kubernetes with real kubelets and containers. Needs root; the hosts and their disks are gone when it is closed, and end with this JVM.
  */
 public final class HostCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    /** The last part of the first host's address. */
-    private static final int FIRST = 11;
 
     private final Path folder;
+    private final Installation installation;
     private final SshFiles ssh;
     private final Inventory inventory;
-    private final EtcdFiles etcd;
-    private final Authority authority;
     private final List<Node> nodes;
     private final Api api;
     private final boolean hasEtcd;
@@ -48,72 +47,22 @@ public final class HostCluster implements AutoCloseable {
     private HostCluster(Path folder, HostClusterOptions options, boolean detached) {
         this.folder = folder;
         this.hasEtcd = options.etcd;
-        HostNetwork network = HostNetwork.create(folder, detached);
-        this.nodes = IntStream.rangeClosed(1, options.masters + options.workers)
-                .mapToObj(number -> new Node(
-                        "node" + number, network.address(FIRST + number - 1), number <= options.masters, number))
-                .toList();
-        List<Node> masters = nodes.stream().filter(Node::master).toList();
-        this.ssh = new SshFiles(folder, nodes);
-        this.etcd = EtcdFiles.of(masters, options.layout, options.eventsEtcd);
-        var controlPlane = new ControlPlaneFiles(masters, etcd, options.encryptedSecrets);
-        this.authority = controlPlane.authority();
-        String apiServer = "https://" + masters.getFirst().address() + ":6443";
-        this.inventory = new Inventory(folder, nodes, options.layout, ssh, controlPlane.adminKubeconfig(apiServer));
-        this.api = new Api(apiServer, authority.context(authority.client("kubernetes-super-admin", "system:masters")));
-        var nodeFiles = new NodeFiles(authority, apiServer);
-        Path programs = Programs.of(folder, options.layout, options.version, options.kubernetes);
-        Map<Node, SystemdHost> started = inParallel(nodes, node -> {
-            Path own = folder.resolve(node.name());
-            var files = new FirstFiles(own.resolve("files"));
-            ssh.write(node, files);
-            nodeFiles.write(node, files);
-            if (node.master()) {
-                etcd.write(node, files);
-                controlPlane.write(node, files);
-            }
-            if (node.master() && options.etcd && options.layout != Layout.KUBEADM) {
-                files.enable("etcd");
-                if (options.eventsEtcd) {
-                    files.enable("etcd-events");
-                }
-            }
-            if (options.kubernetes && !options.stopped) {
-                files.enable("containerd").enable("kubelet");
-            }
-            return SystemdHost.start(
-                    own,
-                    host -> {
-                        host.connected(network, node.name(), node.address())
-                                .disk(options.disk)
-                                .programs(programs);
-                        if (options.kubernetes) {
-                            host.containers()
-                                    .kept(ContainerStore.copy(own.resolve("containerd")), "/var/lib/containerd");
-                        }
-                    },
-                    detached);
-        });
-        started.forEach((node, host) -> hosts.put(node.name(), host));
-        for (Node node : masters) {
-            var gateway = new EtcdGateway(
-                    node.clientUrl(), Optional.of(etcd.authority().context(etcd.admin(node))));
-            members.put(node.name(), gateway);
-        }
-        if (hasEtcd) {
-            awaitEtcd();
-            if (options.layout != Layout.KUBEADM) {
-                // As Kubespray leaves it.
-                String edit = "s/^(ETCD_INITIAL_CLUSTER_STATE)=new$/\\1=existing/";
-                inParallel(
-                        masters,
-                        node -> host(node.name())
-                                .run("sed", "-Ei", edit, "/etc/etcd.env")
-                                .orFail());
-            }
-        }
-        if (options.kubernetes && !options.stopped) {
-            ClusterSetup.run(api, nodes);
+        this.installation = options.layout == Layout.KUBEADM
+                ? KubeadmInstallation.open(folder, options, detached)
+                : new KubesprayImitation(
+                        new HostLauncher(folder, HostNetwork.create(folder, detached), options, detached), options);
+        HostLauncher launcher = installation.launcher();
+        this.nodes = launcher.nodes();
+        this.ssh = launcher.ssh();
+        this.inventory = new Inventory(folder, nodes, options.layout, ssh, installation.adminKubeconfig());
+        Authority authority = installation.authority();
+        this.api = new Api(
+                nodes.getFirst().apiServerUrl(),
+                authority.context(authority.client("kubernetes-super-admin", "system:masters")));
+        launcher.boot(options.disk, installation::write).forEach((node, host) -> hosts.put(node.name(), host));
+        for (Node node : launcher.masters()) {
+            var context = installation.etcdAuthority().context(installation.etcdAdmin(node));
+            members.put(node.name(), new EtcdGateway(node.clientUrl(), Optional.of(context)));
         }
     }
 
@@ -140,7 +89,12 @@ public final class HostCluster implements AutoCloseable {
             throw new LabException("an etcd for events is laid out as a service only");
         }
         try {
-            return new HostCluster(folder, options, detached);
+            var cluster = new HostCluster(folder, options, detached);
+            if (options.etcd) {
+                cluster.awaitEtcd();
+            }
+            cluster.installation.finish(cluster);
+            return cluster;
         } catch (RuntimeException e) {
             Run.close(folder);
             throw e;
@@ -162,6 +116,25 @@ public final class HostCluster implements AutoCloseable {
         return known(members, name);
     }
 
+    /** Runs etcdctl on this machine against the member on a control plane node. Hosts that kubeadm installed have no etcdctl. */
+    public CommandResult etcdctl(String name, String... arguments) {
+        Node node = nodes.get(hosts().indexOf(host(name)));
+        Identity admin = installation.etcdAdmin(node);
+        try {
+            Path files = Files.createTempDirectory(folder, "etcdctl-");
+            var command = new ArrayList<>(List.of(
+                    Parts.path("etcdctl").toString(),
+                    "--endpoints=" + node.clientUrl(),
+                    "--cacert=" + Files.writeString(files.resolve("ca.crt"), etcdAuthority().self().certificatePem()),
+                    "--cert=" + Files.writeString(files.resolve("admin.crt"), admin.certificatePem()),
+                    "--key=" + Files.writeString(files.resolve("admin.key"), admin.keyPem())));
+            command.addAll(List.of(arguments));
+            return CommandResult.of(command, new byte[0]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static <T> T known(Map<String, T> all, String name) {
         T found = all.get(name);
         if (found == null) {
@@ -175,19 +148,22 @@ public final class HostCluster implements AutoCloseable {
         return api;
     }
 
-    /** The administrator's kubeconfig for this machine, where Kubespray puts it with {@code kubeconfig_localhost}. */
+    /**
+     * The administrator's kubeconfig for this machine, where Kubespray puts it with {@code kubeconfig_localhost}. It names the first host,
+     * or with {@link Layout#KUBEADM} the virtual IP address.
+     */
     public Path kubeconfig() {
         return inventory.kubeconfig();
     }
 
     /** Signs Kubernetes' certificates. */
     public Authority authority() {
-        return authority;
+        return installation.authority();
     }
 
     /** Signs etcd's certificates. */
     public Authority etcdAuthority() {
-        return etcd.authority();
+        return installation.etcdAuthority();
     }
 
     /** Waits until every member of etcd runs and knows the leader. */
@@ -197,7 +173,7 @@ public final class HostCluster implements AutoCloseable {
                 () -> hasLeader(member),
                 () -> new LabException("etcd on " + name + " has no leader in " + PATIENCE.toSeconds() + " s:\n"
                         + host(name)
-                                .run("journalctl", "--unit=etcd", "--lines=20", "--no-pager")
+                                .run("journalctl", "--unit=etcd", "--unit=kubelet", "--lines=20", "--no-pager")
                                 .stdout())));
     }
 
@@ -207,7 +183,7 @@ public final class HostCluster implements AutoCloseable {
      */
     public void bootAll() {
         List<SystemdHost> off = hosts().stream().filter(host -> !host.isOn()).toList();
-        inParallel(off, host -> {
+        Concurrently.map(off, host -> {
             host.boot();
             return host;
         });
@@ -217,9 +193,9 @@ public final class HostCluster implements AutoCloseable {
         List<SystemdHost> waiting = off.stream()
                 .filter(host -> host.has(EtcdService.MAIN.unitFile()))
                 .toList();
-        inParallel(waiting, host -> host.shell(EtcdService.START_AT_ONCE));
+        Concurrently.map(waiting, host -> host.shell(EtcdService.START_AT_ONCE));
         awaitEtcd();
-        inParallel(waiting, host -> host.shell(EtcdService.START_AS_USUAL));
+        Concurrently.map(waiting, host -> host.shell(EtcdService.START_AS_USUAL));
     }
 
     private static boolean hasLeader(EtcdGateway member) {
@@ -268,31 +244,10 @@ public final class HostCluster implements AutoCloseable {
 
     /** Does something with all hosts at once, for example cuts their power. */
     public void all(Consumer<SystemdHost> action) {
-        inParallel(hosts(), host -> {
+        Concurrently.map(hosts(), host -> {
             action.accept(host);
             return host;
         });
-    }
-
-    private static <T, R> Map<T, R> inParallel(List<T> all, Function<T, R> action) {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var running = new LinkedHashMap<T, Future<R>>();
-            all.forEach(each -> running.put(each, threads.submit(() -> action.apply(each))));
-            var results = new LinkedHashMap<T, R>();
-            running.forEach((each, future) -> results.put(each, result(future)));
-            return results;
-        }
-    }
-
-    private static <R> R result(Future<R> future) {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new LabException("a host failed: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LabException("interrupted while hosts work", e);
-        }
     }
 
     /** Cuts the power of all hosts, and deletes their disks and their network. */

@@ -19,6 +19,10 @@ public final class HostClusterOptions {
     /** The usual cluster. */
     public HostClusterOptions() {}
 
+    boolean runsKubernetes() {
+        return kubernetes && !stopped;
+    }
+
     /** So many hosts with the control plane and etcd: {@code node1} and so on. */
     public HostClusterOptions masters(int count) {
         masters = count;

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The inventory of a cluster that Kubespray has installed: {@code hosts.yaml}, {@code group_vars} and {@code artifacts}. */
+/** The inventory of a cluster as Kubespray has it: {@code hosts.yaml}, {@code artifacts} and, unless kubeadm installed it, {@code group_vars}. */
 final class Inventory {
 
     private final Path folder;
@@ -24,7 +24,7 @@ final class Inventory {
         for (Node node : nodes) {
             hosts.append("    %s:\n      ansible_host: %2$s\n      ip: %2$s\n      access_ip: %2$s\n"
                     .formatted(node.name(), node.address()));
-            if (node.master()) {
+            if (node.master() && layout != Layout.KUBEADM) {
                 hosts.append("      etcd_member_name: ").append(node.member()).append('\n');
             }
         }
@@ -38,6 +38,18 @@ final class Inventory {
                 node -> !node.master() || nodes.stream().allMatch(Node::master));
         hosts.append("    k8s_cluster:\n      children:\n        kube_control_plane:\n        kube_node:\n");
         write("hosts.yaml", hosts.toString());
+        if (layout != Layout.KUBEADM) {
+            writeVariables(layout);
+        }
+        write("artifacts/admin.conf", kubeconfig);
+        try {
+            Files.setPosixFilePermissions(kubeconfig(), PosixFilePermissions.fromString("rw-------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void writeVariables(Layout layout) {
         write("group_vars/all/all.yml", "---\nbin_dir: /usr/local/bin\n");
         write(
                 "group_vars/all/etcd.yml",
@@ -54,12 +66,6 @@ final class Inventory {
                 credentials_dir: "{{ inventory_dir }}/credentials"
                 kubeconfig_localhost: true
                 """);
-        write("artifacts/admin.conf", kubeconfig);
-        try {
-            Files.setPosixFilePermissions(kubeconfig(), PosixFilePermissions.fromString("rw-------"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     Path kubeconfig() {

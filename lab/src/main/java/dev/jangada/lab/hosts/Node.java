@@ -15,8 +15,8 @@ record Node(String name, String address, boolean master, int number) {
         return "etcd" + number;
     }
 
-    String peerUrl() {
-        return "https://" + address + ":2380";
+    String apiServerUrl() {
+        return "https://" + address + ":6443";
     }
 
     String clientUrl() {

@@ -130,7 +130,8 @@ final class NodeFiles {
                 """);
     }
 
-    private static void containerd(FirstFiles files) {
+    /** Writes the configuration of containerd, crictl and the network plugin. */
+    static void containerd(FirstFiles files) {
         files.file("/etc/containerd/config.toml", 0640, Owner.ROOT, """
                 version = 3
 

@@ -5,38 +5,54 @@ import dev.jangada.lab.Parts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** The programs that Kubespray puts on hosts, in one folder that all hosts see as their own. */
+/** The programs that an installer puts on hosts, in one folder that all hosts see as their own. */
 final class Programs {
 
     private static final String TOOLS = "usr/local/bin";
 
-    private static final List<String> NODE =
-            List.of("containerd", "containerd-shim-runc-v2", "ctr", "crictl", "kubelet", "kubectl");
+    private static final List<String> RUNTIME = List.of("containerd", "containerd-shim-runc-v2", "ctr", "crictl");
+    private static final String LAB_SCRIPTS = "usr/lib/lab";
 
     private Programs() {}
 
     static Path of(Path folder, Layout layout, EtcdVersion version, boolean kubernetes) {
         Path programs = folder.resolve("programs");
+        if (kubernetes) {
+            RUNTIME.forEach(part -> add(part, programs.resolve(TOOLS)));
+            script("fake-cni", programs.resolve("opt/cni/bin"));
+            script("prepare-node", programs.resolve(LAB_SCRIPTS));
+        }
+        if (layout == Layout.KUBEADM) {
+            List.of("kubeadm", "kubelet", "kubectl").forEach(part -> add(part, programs.resolve("usr/bin")));
+            List.of("prepare-network", "fake-vip").forEach(name -> script(name, programs.resolve(LAB_SCRIPTS)));
+            return programs;
+        }
         List.of("etcdctl", "etcdutl").forEach(part -> add(part, programs.resolve(TOOLS)));
         if (kubernetes) {
-            NODE.forEach(part -> add(part, programs.resolve(TOOLS)));
-            script("fake-cni", programs.resolve("opt/cni/bin"));
-            script("prepare-node", programs.resolve("usr/lib/lab"));
+            List.of("kubelet", "kubectl").forEach(part -> add(part, programs.resolve(TOOLS)));
         }
-        switch (layout) {
-            case SERVICE -> add("etcd", version.server(), programs.resolve(TOOLS));
-            case DOCKER -> {
-                add("etcd", programs.resolve("usr/lib/fake-docker"));
-                script("fake-docker", programs.resolve("usr/bin"));
-            }
-            case KUBEADM -> {}
+        if (layout == Layout.DOCKER) {
+            add("etcd", programs.resolve("usr/lib/fake-docker"));
+            script("fake-docker", programs.resolve("usr/bin"));
+        } else {
+            add("etcd", version.server(), programs.resolve(TOOLS));
         }
         return programs;
+    }
+
+    /** The text of a resource of this package. */
+    static String resource(String name) {
+        try (InputStream text = Objects.requireNonNull(Programs.class.getResourceAsStream(name), name)) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The same file under another name, where the cache is on the same file system: then all hosts share the memory for it. */
@@ -58,9 +74,9 @@ final class Programs {
     }
 
     private static void script(String name, Path folder) {
-        try (InputStream script = Objects.requireNonNull(Programs.class.getResourceAsStream(name), name)) {
+        try {
             Path file = Files.createDirectories(folder).resolve(name);
-            Files.write(file, script.readAllBytes());
+            Files.writeString(file, resource(name));
             Files.setAttribute(file, "unix:mode", 0755);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

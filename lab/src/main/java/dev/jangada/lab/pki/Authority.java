@@ -1,6 +1,7 @@
 package dev.jangada.lab.pki;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -30,8 +31,12 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -64,6 +69,19 @@ public final class Authority {
             return create(name, generator.generateKeyPair());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** An existing authority, from PEM text as kubeadm writes it: the key is in PKCS #1 or SEC 1 format. */
+    public static Authority read(String certificate, String key) {
+        try (var parser = new PEMParser(new StringReader(certificate + key))) {
+            return new Authority(new Identity(
+                    new JcaX509CertificateConverter().getCertificate((X509CertificateHolder) parser.readObject()),
+                    new JcaPEMKeyConverter()
+                            .getKeyPair((PEMKeyPair) parser.readObject())
+                            .getPrivate()));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("not a certificate and its key", e);
         }
     }
 

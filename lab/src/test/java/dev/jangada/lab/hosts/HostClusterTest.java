@@ -99,9 +99,9 @@ class HostClusterTest {
     @Test
     void kubernetesRunsPodsAndComesBackWithItsHosts() {
         try (HostCluster cluster =
-                HostCluster.start(options -> options.workers(1).layout(Layout.KUBEADM))) {
+                HostCluster.start(options -> options.workers(1).kubernetes())) {
             SystemdHost master = cluster.host("node1");
-            assertThat(master.run("crictl", "ps", "--name=etcd", "--quiet").stdout())
+            assertThat(master.run("crictl", "ps", "--name=kube-apiserver", "--quiet").stdout())
                     .isNotBlank();
             var _ = master.run("kubectl", "create", "deployment", "web", "--image=registry.k8s.io/pause:3.10.1")
                     .orFail();

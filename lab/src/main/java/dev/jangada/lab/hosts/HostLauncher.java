@@ -1,0 +1,100 @@
+package dev.jangada.lab.hosts;
+
+import dev.jangada.lab.HostNetwork;
+import dev.jangada.lab.SystemdHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** Boots the hosts of one cluster in their network, with sshd and the programs that their layout needs. */
+final class HostLauncher {
+
+    /** A directory that all hosts of a cluster share. */
+    static final String SHARED = "/mnt/lab";
+
+    /** The last byte of the first host's address. */
+    private static final int FIRST_ADDRESS = 11;
+
+    private final Path folder;
+    private final HostNetwork network;
+    private final HostClusterOptions options;
+    private final boolean detached;
+    private final List<Node> nodes;
+    private final SshFiles ssh;
+    private final Path programs;
+    private final Path shared;
+
+    HostLauncher(Path folder, HostNetwork network, HostClusterOptions options, boolean detached) {
+        this.folder = folder;
+        this.network = network;
+        this.options = options;
+        this.detached = detached;
+        this.nodes = IntStream.rangeClosed(1, options.masters + options.workers)
+                .mapToObj(number -> new Node(
+                        "node" + number,
+                        network.address(FIRST_ADDRESS + number - 1),
+                        number <= options.masters,
+                        number))
+                .toList();
+        this.ssh = new SshFiles(folder, nodes);
+        this.programs = Programs.of(folder, options.layout, options.version, hasContainers());
+        try {
+            this.shared = Files.createDirectories(folder.resolve("shared"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    HostNetwork network() {
+        return network;
+    }
+
+    List<Node> nodes() {
+        return nodes;
+    }
+
+    List<Node> masters() {
+        return nodes.stream().filter(Node::master).toList();
+    }
+
+    SshFiles ssh() {
+        return ssh;
+    }
+
+    private boolean hasContainers() {
+        return options.kubernetes || options.layout == Layout.KUBEADM;
+    }
+
+    /**
+     * Boots all hosts with new disks.
+     *
+     * @param megabytes the size of each disk, or 0 to keep the files in a directory of this machine
+     * @param content writes what a host has on its disk
+     */
+    Map<Node, SystemdHost> boot(int megabytes, BiConsumer<Node, FirstFiles> content) {
+        return Concurrently.map(nodes, node -> {
+            Path own = folder.resolve(node.name());
+            var files = new FirstFiles(own.resolve("files"));
+            ssh.write(node, files);
+            content.accept(node, files);
+            return SystemdHost.start(
+                    own,
+                    host -> {
+                        host.connected(network, node.name(), node.address())
+                                .disk(megabytes)
+                                .programs(programs);
+                        if (hasContainers()) {
+                            host.containers()
+                                    .kept(shared, SHARED)
+                                    .kept(ContainerStore.copy(own.resolve("containerd")), "/var/lib/containerd");
+                        }
+                    },
+                    detached);
+        });
+    }
+}
