@@ -55,6 +55,9 @@
     <test.excluded.full>full</test.excluded.full>
     <test.excluded.root>root</test.excluded.root>
     <test.excluded.lab>none-needs-more-than-java</test.excluded.lab>
+    <test.excluded.kubespray>kubespray</test.excluded.kubespray>
+    <!-- The Kubernetes version of the lab: "default" or "newest"; see lab/parts. -->
+    <lab.kubernetes>default</lab.kubernetes>
     <!-- Where the packages go; "none" makes none. -->
     <jangada.packages>${maven.multiModuleProjectDirectory}/dist/target</jangada.packages>
   </properties>
@@ -366,7 +369,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>@{jacoco.argLine} ${test.memory} ${test.compiler} --enable-native-access=ALL-UNNAMED -Duser.language=en -Dfile.encoding=UTF-8</argLine>
-            <excludedGroups>${test.excluded.full},${test.excluded.root},${test.excluded.lab}</excludedGroups>
+            <excludedGroups>${test.excluded.full},${test.excluded.root},${test.excluded.lab},${test.excluded.kubespray}</excludedGroups>
+            <environmentVariables>
+              <JANGADA_LAB_KUBERNETES>${lab.kubernetes}</JANGADA_LAB_KUBERNETES>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <reportFormat>brief</reportFormat>
@@ -543,11 +549,12 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- The whole of every long matrix, not its seeded sample. -->
+    <!-- The whole of every long matrix, not its seeded sample, and on the newest Kubernetes. -->
     <profile>
       <id>full</id>
       <properties>
         <test.excluded.full>none-is-too-long</test.excluded.full>
+        <lab.kubernetes>newest</lab.kubernetes>
       </properties>
     </profile>
     <!-- Tests that need root: they mount small file systems. -->
@@ -556,6 +563,28 @@
       <properties>
         <test.excluded.root>none-needs-too-much</test.excluded.root>
       </properties>
+    </profile>
+    <!-- The tests that run the real Kubespray, from the checkout in -Dkubespray=DIR. They need root and take about an hour. -->
+    <profile>
+      <id>kubespray</id>
+      <properties>
+        <test.excluded.root>none-needs-too-much</test.excluded.root>
+        <test.excluded.kubespray>none-lacks-a-checkout</test.excluded.kubespray>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <jangada.kubespray>${kubespray}</jangada.kubespray>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>

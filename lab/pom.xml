@@ -81,7 +81,10 @@
             <configuration>
               <skip>${jangada.parts.skip}</skip>
               <executable>${project.basedir}/parts</executable>
-              <commandlineArgs>etcd etcdctl etcdutl etcd-3.4 etcdctl-3.4 kube-apiserver kube-controller-manager kube-scheduler kubectl kwok versitygw restic sshd ssh ssh-add ssh-agent ssh-keygen ansible-core ${jangada.parts.more} ${jangada.parts.root}</commandlineArgs>
+              <environmentVariables>
+                <JANGADA_LAB_KUBERNETES>${lab.kubernetes}</JANGADA_LAB_KUBERNETES>
+              </environmentVariables>
+              <commandlineArgs>etcd etcdctl etcdutl etcd-3.4 etcdctl-3.4 kube-apiserver kube-controller-manager kube-scheduler kubectl versitygw restic sshd ssh ssh-add ssh-agent ssh-keygen ansible-core ${jangada.parts.more} ${jangada.parts.root}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -107,13 +110,13 @@
     <profile>
       <id>full</id>
       <properties>
-        <jangada.parts.more>etcd-3.5 etcdctl-3.5 etcdutl-3.5 etcd-3.7 etcdctl-3.7 etcdutl-3.7</jangada.parts.more>
+        <jangada.parts.more>kwok etcd-3.5 etcdctl-3.5 etcdutl-3.5 etcd-3.7 etcdctl-3.7 etcdutl-3.7</jangada.parts.more>
       </properties>
     </profile>
     <profile>
       <id>root</id>
       <properties>
-        <jangada.parts.root>systemd-host kubelet containerd-shim-runc-v2 crictl container-store</jangada.parts.root>
+        <jangada.parts.root>systemd-host kubelet kubeadm containerd-shim-runc-v2 crictl container-store</jangada.parts.root>
       </properties>
     </profile>
   </profiles>

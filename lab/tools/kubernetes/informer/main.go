@@ -16,13 +16,17 @@ import (
 	"sync/atomic"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/dynamic/dynamicinformer"
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/metadata"
-	"k8s.io/client-go/metadata/metadatainformer"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/clientcmd"
 )
@@ -60,6 +64,29 @@ func orExit[T any](value T, err error) T {
 	return value
 }
 
+// coreClient decodes typed objects of the core group and prefers protobuf, as the generated client does.
+func coreClient(config rest.Config) rest.Interface {
+	scheme := runtime.NewScheme()
+	orExit(scheme, corev1.AddToScheme(scheme))
+	config.APIPath = "/api"
+	config.GroupVersion = &corev1.SchemeGroupVersion
+	config.NegotiatedSerializer = serializer.NewCodecFactory(scheme).WithoutConversion()
+	config.AcceptContentTypes = runtime.ContentTypeProtobuf + "," + runtime.ContentTypeJSON
+	return orExit(rest.RESTClientFor(&config))
+}
+
+func listWatch[L runtime.Object](
+	list func(context.Context, metav1.ListOptions) (L, error),
+	follow func(context.Context, metav1.ListOptions) (watch.Interface, error),
+) *cache.ListWatch {
+	return &cache.ListWatch{
+		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
+			return list(ctx, options)
+		},
+		WatchFuncWithContext: follow,
+	}
+}
+
 func main() {
 	speed := orExit(strconv.Atoi(os.Args[1]))
 	duration := orExit(time.ParseDuration(os.Args[2]))
@@ -67,16 +94,16 @@ func main() {
 	config := orExit(clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG")))
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return clock{next, speed} })
 
-	typed := informers.NewSharedInformerFactoryWithOptions(
-		orExit(kubernetes.NewForConfig(config)), 0, informers.WithNamespace(namespace))
-	untyped := dynamicinformer.NewFilteredDynamicSharedInformerFactory(
-		orExit(dynamic.NewForConfig(config)), 0, namespace, nil)
-	partial := metadatainformer.NewFilteredSharedInformerFactory(
-		orExit(metadata.NewForConfig(config)), 0, namespace, nil)
+	// The informer factories would do the same, but they import every API group, which doubles the build time.
+	deployments := orExit(dynamic.NewForConfig(config)).
+		Resource(schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}).Namespace(namespace)
+	secrets := orExit(metadata.NewForConfig(config)).
+		Resource(schema.GroupVersionResource{Version: "v1", Resource: "secrets"}).Namespace(namespace)
+	configMaps := cache.NewListWatchFromClient(coreClient(*config), "configmaps", namespace, fields.Everything())
 	all := map[string]cache.SharedIndexInformer{
-		"configmaps":  typed.Core().V1().ConfigMaps().Informer(),
-		"deployments": untyped.ForResource(schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}).Informer(),
-		"secrets":     partial.ForResource(schema.GroupVersionResource{Version: "v1", Resource: "secrets"}).Informer(),
+		"configmaps":  cache.NewSharedIndexInformer(configMaps, &corev1.ConfigMap{}, 0, nil),
+		"deployments": cache.NewSharedIndexInformer(listWatch(deployments.List, deployments.Watch), &unstructured.Unstructured{}, 0, nil),
+		"secrets":     cache.NewSharedIndexInformer(listWatch(secrets.List, secrets.Watch), &metav1.PartialObjectMetadata{}, 0, nil),
 	}
 
 	end, cancel := context.WithTimeout(context.Background(), duration)

@@ -87,7 +87,8 @@ public final class HostNetwork {
 
     /** Whether this machine has no route to a /24 subnet, for example {@code 10.160.7.0}. */
     public static boolean isFree(String subnet) {
-        int number = ByteBuffer.wrap(Inet4Address.ofLiteral(subnet).getAddress()).getInt();
+        int number =
+                ByteBuffer.wrap(Inet4Address.ofLiteral(subnet).getAddress()).getInt();
         return Route.all().stream().noneMatch(route -> route.overlaps(number));
     }
 

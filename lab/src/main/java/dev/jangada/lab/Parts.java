@@ -19,6 +19,10 @@ public final class Parts {
      * @throws LabException with what the script said, if there is no such part or it cannot be built
      */
     public static Path path(String part) {
+        if ("none".equals(System.getProperty("jangada.parts"))) {
+            throw new LabException("the quick tests run no real programs, and this one wants " + part
+                    + ": its class is to be marked @Lab, @Standalone or @Tag(\"lab\")");
+        }
         return Path.of(FOUND.computeIfAbsent(part, Parts::build));
     }
 
@@ -57,10 +61,6 @@ public final class Parts {
     }
 
     private static String build(String part) {
-        if ("none".equals(System.getProperty("jangada.parts"))) {
-            throw new LabException("the quick tests run no real programs, and this one wants " + part
-                    + ": its class is to be marked @Lab, @Standalone or @Tag(\"lab\")");
-        }
         CommandResult result =
                 CommandResult.of(List.of("bash", root().resolve("lab/parts").toString(), part), new byte[0]);
         if (result.exit() != 0) {

@@ -8,6 +8,7 @@ import dev.jangada.lab.pki.Authority;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Lab
@@ -22,7 +23,7 @@ class ControlPlaneTest {
                         .at("/data/greeting")
                         .asText())
                 .isEqualTo("olá");
-        assertThat(cluster.kubectl("version").stdout()).contains("Server Version: v1.36");
+        assertThat(cluster.kubectl("version").stdout()).contains("Server Version: " + Parts.kubernetesVersion());
     }
 
     @Test
@@ -108,6 +109,8 @@ class ControlPlaneTest {
         }
     }
 
+    /** kwok takes minutes to build, and only {@code lab/cluster --nodes} uses it. */
+    @Tag("full")
     @Test
     void podsSeemToRunOnFakeNodesAndJobsAreDone() {
         try (ControlPlane own = ControlPlane.start(options -> options.fakeNodes(2))) {

@@ -17,6 +17,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Lab;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.SourceCluster;
 import dev.jangada.lab.pki.Authority;
 import dev.jangada.lab.workload.Workload;
@@ -101,7 +102,7 @@ class LiveSourceTest {
                             .path("metadata")
                             .path("uid")
                             .asText());
-            assertThat(source.provenance().kubernetesVersion()).contains("v1.36.1");
+            assertThat(source.provenance().kubernetesVersion()).contains(Parts.kubernetesVersion());
             assertThat(source.provenance().asOf()).isBetween(Instant.now().minus(Duration.ofMinutes(5)), Instant.now());
         }
     }

@@ -14,6 +14,7 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.ControllerManager;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.workload.Workload;
 import dev.jangada.lab.workload.WorkloadLoader;
@@ -55,19 +56,22 @@ final class StoredAsServedTest {
             "/apis/example.com/v1/sizes",
             """
             {"apiVersion": "example.com/v1", "kind": "Size", "metadata": {"name": "one"}, "spec": {"memory": 5}}""",
-            "/apis/resource.k8s.io/v1alpha3/resourcepoolstatusrequests",
-            """
-            {"apiVersion": "resource.k8s.io/v1alpha3", "kind": "ResourcePoolStatusRequest", "metadata": {"name": "one"},
-             "spec": {"driver": "gpu.example.com", "limit": 5}}""",
             "/apis/coordination.k8s.io/v1beta1/namespaces/default/leasecandidates",
             """
             {"apiVersion": "coordination.k8s.io/v1beta1", "kind": "LeaseCandidate", "metadata": {"name": "one"},
-             "spec": {"leaseName": "one", "binaryVersion": "1.36.0", "emulationVersion": "1.36.0",
+             "spec": {"leaseName": "one", "binaryVersion": "1.34.0", "emulationVersion": "1.34.0",
               "strategy": "OldestEmulationVersion", "renewTime": "2026-01-02T03:04:05.000006Z"}}""",
             "/apis/internal.apiserver.k8s.io/v1alpha1/storageversions",
             """
             {"apiVersion": "internal.apiserver.k8s.io/v1alpha1", "kind": "StorageVersion",
-             "metadata": {"name": "apps.deployments"}, "spec": {}, "status": {}}""",
+             "metadata": {"name": "apps.deployments"}, "spec": {}, "status": {}}""");
+
+    /** The same for kinds that only Kubernetes 1.36 has, or has in this version. */
+    private static final Map<String, String> ASKED_FOR_SINCE_1_36 = Map.of(
+            "/apis/resource.k8s.io/v1alpha3/resourcepoolstatusrequests",
+            """
+            {"apiVersion": "resource.k8s.io/v1alpha3", "kind": "ResourcePoolStatusRequest", "metadata": {"name": "one"},
+             "spec": {"driver": "gpu.example.com", "limit": 5}}""",
             "/apis/resource.k8s.io/v1beta2/devicetaintrules",
             """
             {"apiVersion": "resource.k8s.io/v1beta2", "kind": "DeviceTaintRule", "metadata": {"name": "one"},
@@ -82,7 +86,11 @@ final class StoredAsServedTest {
             cluster.apply(Json.mapper().readTree(DEFINITION));
             var _ = cluster.kubectl("wait", "--for=condition=Established", "crd/sizes.example.com")
                     .orFail();
-            for (Map.Entry<String, String> each : ASKED_FOR.entrySet()) {
+            var askedFor = new TreeMap<>(ASKED_FOR);
+            if (Parts.kubernetesMinor() >= 36) {
+                askedFor.putAll(ASKED_FOR_SINCE_1_36);
+            }
+            for (Map.Entry<String, String> each : askedFor.entrySet()) {
                 cluster.api().post(each.getKey(), Json.mapper().readTree(each.getValue()));
             }
             cluster.controllerManager().ifPresent(ControllerManager::kill);

@@ -125,7 +125,10 @@ public final class HostCluster implements AutoCloseable {
             var command = new ArrayList<>(List.of(
                     Parts.path("etcdctl").toString(),
                     "--endpoints=" + node.clientUrl(),
-                    "--cacert=" + Files.writeString(files.resolve("ca.crt"), etcdAuthority().self().certificatePem()),
+                    "--cacert="
+                            + Files.writeString(
+                                    files.resolve("ca.crt"),
+                                    etcdAuthority().self().certificatePem()),
                     "--cert=" + Files.writeString(files.resolve("admin.crt"), admin.certificatePem()),
                     "--key=" + Files.writeString(files.resolve("admin.key"), admin.keyPem())));
             command.addAll(List.of(arguments));

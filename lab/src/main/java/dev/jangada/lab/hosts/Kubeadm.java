@@ -64,7 +64,8 @@ final class Kubeadm {
         files.file("/etc/systemd/system/containerd.service.d/network.conf", 0644, Owner.ROOT, """
                 [Service]
                 ExecStartPre=/usr/lib/lab/prepare-network %s
-                """.formatted(launcher.network().address(GATEWAY_ADDRESS)));
+                """.formatted(
+                        launcher.network().address(GATEWAY_ADDRESS)));
         if (node.master()) {
             files.file("/etc/systemd/system/fake-vip.service", 0644, Owner.ROOT, """
                     [Unit]
@@ -74,7 +75,8 @@ final class Kubeadm {
                     [Service]
                     ExecStart=/usr/lib/lab/fake-vip %s %s/vip.lock
                     Restart=always
-                    """.formatted(endpoint(), HostLauncher.SHARED));
+                    """.formatted(
+                            endpoint(), HostLauncher.SHARED));
             files.enable("fake-vip");
         }
         if (start) {

@@ -101,7 +101,8 @@ class HostClusterTest {
         try (HostCluster cluster =
                 HostCluster.start(options -> options.workers(1).kubernetes())) {
             SystemdHost master = cluster.host("node1");
-            assertThat(master.run("crictl", "ps", "--name=kube-apiserver", "--quiet").stdout())
+            assertThat(master.run("crictl", "ps", "--name=kube-apiserver", "--quiet")
+                            .stdout())
                     .isNotBlank();
             var _ = master.run("kubectl", "create", "deployment", "web", "--image=registry.k8s.io/pause:3.10.1")
                     .orFail();
