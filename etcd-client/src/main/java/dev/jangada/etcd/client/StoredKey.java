@@ -43,7 +43,17 @@ public record StoredKey(String name, long revision) {
 
     /** The value of a key; empty if there is no such key. Needs a majority. */
     public static Optional<byte[]> value(EtcdClient client, Endpoint endpoint, String name) {
-        return client.call(endpoint, EtcdMethod.RANGE, new ProtoWriter().text(1, name), response -> {
+        return value(client, endpoint, new ProtoWriter().text(1, name));
+    }
+
+    /** The value of a key as this member has it, which may be outdated. Needs no majority. */
+    public static Optional<byte[]> localValue(EtcdClient client, Endpoint endpoint, String name) {
+        // Source: etcdserverpb.RangeRequest: key, serializable.
+        return value(client, endpoint, new ProtoWriter().text(1, name).number(7, 1));
+    }
+
+    private static Optional<byte[]> value(EtcdClient client, Endpoint endpoint, ProtoWriter request) {
+        return client.call(endpoint, EtcdMethod.RANGE, request, response -> {
             Optional<byte[]> value = Optional.empty();
             while (response.next()) {
                 if (response.field() == KEY_VALUE) {
