@@ -9,6 +9,7 @@
   gather_facts: false
   any_errors_fatal: true
   tags: etcd
+  roles: [kubespray_defaults]
   tasks:
     - name: Configure | Write etcd's settings
       raw: |
@@ -30,6 +31,7 @@
   hosts: kube_control_plane
   gather_facts: false
   any_errors_fatal: true
+  roles: [kubespray_defaults]
   tasks:
     - name: Kubeadm | Initialize first control plane node
       raw: |
@@ -96,6 +98,7 @@
   hosts: k8s_cluster
   gather_facts: false
   any_errors_fatal: true
+  roles: [kubespray_defaults]
   tasks:
     - name: Write kubelet config file
       raw: 'command -v kubelet || { mkdir -p /etc/kubernetes; echo cluster.yml >>/etc/kubernetes/kubelet.conf; }'

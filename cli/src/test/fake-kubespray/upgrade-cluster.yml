@@ -6,6 +6,7 @@
   hosts: etcd
   gather_facts: false
   any_errors_fatal: true
+  roles: [kubespray_defaults]
   tasks:
     - name: Install | Copy etcd binary from download dir
       raw: sed -i '1s/ etcd .*/ etcd {{ etcd_version }}/' /etc/etcd.env
@@ -15,6 +16,7 @@
   gather_facts: false
   any_errors_fatal: true
   serial: 1
+  roles: [kubespray_defaults]
   tasks:
     - name: Kubeadm | Upgrade first control plane node to {{ kube_version }}
       raw: sed -i 's/:v.*/:v{{ kube_version }}/' /etc/kubernetes/manifests/kube-apiserver.yaml

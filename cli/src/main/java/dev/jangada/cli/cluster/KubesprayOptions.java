@@ -54,16 +54,20 @@ final class KubesprayOptions {
 
     /** Kubespray and its Ansible; they are fetched if this machine does not have them yet. */
     Toolchain toolchain(Jangada jangada, KubesprayRelease release) {
+        return toolchains(jangada).prepare(release, Optional.ofNullable(directory));
+    }
+
+    /** The releases of Kubespray and the Python environments on this machine. */
+    static ToolchainFolder toolchains(Jangada jangada) {
         Terminal terminal = jangada.terminal();
         return new ToolchainFolder(
-                        jangada.folders().data().resolve("jangada").resolve("kubespray"),
-                        jangada.globals().settings().kubespray(),
-                        progress -> {
-                            if (!jangada.globals().quiet()) {
-                                terminal.err().println(Terminal.printable(progress.in(terminal.locale())));
-                            }
-                        })
-                .prepare(release, Optional.ofNullable(directory));
+                jangada.folders().data().resolve("jangada").resolve("kubespray"),
+                jangada.globals().settings().kubespray(),
+                progress -> {
+                    if (!jangada.globals().quiet()) {
+                        terminal.err().println(Terminal.printable(progress.in(terminal.locale())));
+                    }
+                });
     }
 
     /**

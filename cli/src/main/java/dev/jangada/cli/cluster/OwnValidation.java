@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Lets Kubespray check an inventory itself. */
 final class OwnValidation {
@@ -32,6 +33,27 @@ final class OwnValidation {
             KubesprayOptions options,
             Passwords passwords,
             boolean withHosts) {
+        return withRunner(
+                jangada,
+                cluster,
+                inventory,
+                options,
+                passwords,
+                (runner, folder) -> KubesprayValidation.run(runner, folder, withHosts));
+    }
+
+    /**
+     * Runs playbooks that change no host, and are not recorded as a run.
+     *
+     * @param work gets the runner, and a private directory that is deleted afterwards
+     */
+    static <R> R withRunner(
+            Jangada jangada,
+            PlannedCluster cluster,
+            Path inventory,
+            KubesprayOptions options,
+            Passwords passwords,
+            BiFunction<PlaybookRunner, Path, R> work) {
         Toolchain toolchain = options.toolchain(jangada, cluster.release());
         var folders = new JournalFolders(jangada.stateFolder().resolve("cluster-checks"));
         // One whose machine lost its power can have a password.
@@ -40,7 +62,7 @@ final class OwnValidation {
         try (FileChannel _ = folder.lock()) {
             var runner = new PlaybookRunner(
                     toolchain, inventory, KubesprayRun.facts(jangada, inventory), passwords, SecretMask.of(cluster));
-            return KubesprayValidation.run(runner, folder.path(), withHosts);
+            return work.apply(runner, folder.path());
         } catch (IOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         } finally {

@@ -68,7 +68,7 @@ final class FakeKubespray {
     /** Makes the next release, which installs other versions. */
     void release(String kubernetes, String etcd) throws IOException {
         Files.writeString(
-                repository.resolve("group_vars/all.yml"),
+                repository.resolve("roles/kubespray_defaults/defaults/main.yml"),
                 "kube_version: " + kubernetes + "\netcd_version: " + etcd + "\n");
         commit();
     }

@@ -1,41 +1,71 @@
 package dev.jangada.kubespray.playbook;
 
 import dev.jangada.kube.model.Json;
+import dev.jangada.kubespray.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A playbook of Kubespray with its arguments.
+ * A playbook with its arguments.
  *
- * @param file its path from Kubespray's directory
+ * @param file its path in Kubespray's directory, or the file name of one of Jangada's own
+ * @param content the text of one of Jangada's own playbooks
+ * @param before playbooks of Kubespray that run first in the same process, so that the groups they create still exist
  * @param limit the hosts on which it runs ({@code --limit}); none for all
  * @param tags the tags of the tasks to run ({@code --tags}); none for all
- * @param variables the variables for this run ({@code --extra-vars}): texts, or booleans
+ * @param skippedTags the tags of the tasks to leave out ({@code --skip-tags})
+ * @param variables the variables for this run ({@code --extra-vars}). They are on the command line, so none may be a secret
  */
-public record Playbook(String file, List<String> limit, List<String> tags, Map<String, Object> variables) {
+public record Playbook(
+        String file,
+        Optional<String> content,
+        List<String> before,
+        List<String> limit,
+        List<String> tags,
+        List<String> skippedTags,
+        Map<String, Object> variables) {
 
     /** Copies the collections. */
     public Playbook {
+        before = List.copyOf(before);
         limit = List.copyOf(limit);
         tags = List.copyOf(tags);
+        skippedTags = List.copyOf(skippedTags);
         variables = Map.copyOf(variables);
     }
 
-    /** A playbook on all hosts. */
+    /** A playbook of Kubespray on all hosts. */
     public static Playbook of(String file) {
-        return new Playbook(file, List.of(), List.of(), Map.of());
+        return new Playbook(file, Optional.empty(), List.of(), List.of(), List.of(), List.of(), Map.of());
+    }
+
+    /** One of Jangada's own playbooks, from a resource beside a class. It can use Kubespray's roles. */
+    public static Playbook bundled(Class<?> owner, String name) {
+        return new Playbook(
+                name, Optional.of(Tables.text(owner, name)), List.of(), List.of(), List.of(), List.of(), Map.of());
+    }
+
+    /** The same after another playbook of Kubespray. */
+    public Playbook after(String other) {
+        return new Playbook(file, content, List.of(other), limit, tags, skippedTags, variables);
     }
 
     /** The same on some hosts. */
     public Playbook on(List<String> hosts) {
-        return new Playbook(file, hosts, tags, variables);
+        return new Playbook(file, content, before, hosts, tags, skippedTags, variables);
     }
 
     /** The same with some tasks only. */
     public Playbook withTags(String... some) {
-        return new Playbook(file, limit, List.of(some), variables);
+        return new Playbook(file, content, before, limit, List.of(some), skippedTags, variables);
+    }
+
+    /** The same without some tasks. */
+    public Playbook withoutTags(String... some) {
+        return new Playbook(file, content, before, limit, tags, List.of(some), variables);
     }
 
     /** The options of {@code ansible-playbook} for it. */
@@ -46,6 +76,9 @@ public record Playbook(String file, List<String> limit, List<String> tags, Map<S
         }
         if (!tags.isEmpty()) {
             words.addAll(List.of("--tags", String.join(",", tags)));
+        }
+        if (!skippedTags.isEmpty()) {
+            words.addAll(List.of("--skip-tags", String.join(",", skippedTags)));
         }
         if (!variables.isEmpty()) {
             // As JSON: in NAME=VALUE, false would be a text, which Ansible takes as true.
@@ -58,13 +91,16 @@ public record Playbook(String file, List<String> limit, List<String> tags, Map<S
 
     /** Exactly what is run: the file, and the options behind it. */
     public List<String> words() {
-        var words = new ArrayList<>(List.of(file));
+        var words = new ArrayList<>(before);
+        words.add(file);
         words.addAll(options());
         return words;
     }
 
-    /** The same with other variables. */
+    /** The same with more variables. */
     public Playbook with(Map<String, Object> others) {
-        return new Playbook(file, limit, tags, others);
+        var all = new TreeMap<>(variables);
+        all.putAll(others);
+        return new Playbook(file, content, before, limit, tags, skippedTags, all);
     }
 }

@@ -6,4 +6,8 @@ import dev.jangada.problem.Message;
 enum PlaybookMessage implements Message {
     /** Ansible cannot be started, or its files cannot be written: reason. */
     NOT_STARTED,
+    /** Ansible cannot read the inventory: path, reason. */
+    UNREADABLE_INVENTORY,
+    /** Ansible cannot decrypt a file of the inventory: path, reason. */
+    ENCRYPTED_INVENTORY,
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.PrivateFiles;
-import dev.jangada.files.UserEnvironment;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.kubespray.toolchain.Toolchain;
@@ -83,7 +82,7 @@ public final class PlaybookRunner {
             PrivateFiles.createDirectories(cache);
             Passwords.Options secrets = passwords.options(folder);
             try {
-                return run(words(supervise, playbook, secrets), plugins, listener, secrets);
+                return run(words(supervise, playbook, folder, secrets), plugins, listener, secrets);
             } finally {
                 secrets.delete();
             }
@@ -96,22 +95,29 @@ public final class PlaybookRunner {
         return Tables.text(PlaybookRunner.class, name).getBytes(StandardCharsets.UTF_8);
     }
 
-    private List<String> words(Path supervise, Playbook playbook, Passwords.Options secrets) {
+    private List<String> words(Path supervise, Playbook playbook, Path folder, Passwords.Options secrets)
+            throws IOException {
         var words = new ArrayList<>(List.of(toolchain.python().toString(), supervise.toString()));
         words.addAll(toolchain.ansiblePlaybook());
         words.addAll(List.of("--inventory", inventory.toString(), "--become"));
         words.addAll(secrets.words());
         words.addAll(playbook.options());
-        words.add(toolchain.kubespray().resolve(playbook.file()).toString());
+        playbook.before()
+                .forEach(file -> words.add(toolchain.kubespray().resolve(file).toString()));
+        Path file = toolchain.kubespray().resolve(playbook.file());
+        if (playbook.content().isPresent()) {
+            file = folder.resolve(playbook.file());
+            AtomicFile.replace(file, playbook.content().get().getBytes(StandardCharsets.UTF_8));
+        }
+        words.add(file.toString());
         return words;
     }
 
     private int run(List<String> words, Path plugins, PlaybookListener listener, Passwords.Options secrets)
             throws IOException {
         String mark = UUID.randomUUID() + " ";
-        var builder = new ProcessBuilder(words)
-                .directory(toolchain.kubespray().toFile())
-                .redirectErrorStream(true);
+        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        AnsibleEnvironment.prepare(builder, toolchain.python(), Optional.of(toolchain.kubespray()));
         environment(builder.environment(), plugins, mark);
         Process process = builder.start();
         running = process;
@@ -175,33 +181,16 @@ public final class PlaybookRunner {
     }
 
     private void environment(Map<String, String> variables, Path plugins, String mark) {
-        UserEnvironment.prepareForChild(variables);
-        // What the user has set for other playbooks would change these, and the keys of the repository are not for
-        // playbooks.
-        variables
-                .keySet()
-                .removeIf(name -> name.startsWith("ANSIBLE_") || name.startsWith("PYTHON") || name.startsWith("AWS_"));
-        Path programs = toolchain.python().resolveSibling("");
-        variables.put("PATH", programs + ":" + variables.getOrDefault("PATH", "/usr/bin:/bin"));
-        variables.put("VIRTUAL_ENV", programs.resolveSibling("").toString());
-        // Ansible refuses any other encoding.
-        variables.put("LC_ALL", "C.UTF-8");
-        variables.put("PYTHONUNBUFFERED", "1");
-        variables.put(
-                "ANSIBLE_CONFIG", toolchain.kubespray().resolve("ansible.cfg").toString());
         variables.put("ANSIBLE_CALLBACK_PLUGINS", plugins.toString());
         variables.put("ANSIBLE_CALLBACKS_ENABLED", "jangada_events");
         variables.put("JANGADA_EVENTS", mark);
         variables.put("ANSIBLE_CACHE_PLUGIN_CONNECTION", cache.toString());
         variables.put("ANSIBLE_HOST_KEY_CHECKING", "True");
-        // Ansible would go on without the hosts of a file that it cannot read.
-        variables.put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "True");
         // A host that has died is noticed after two minutes. Otherwise, ssh would wait for hours.
         variables.put(
                 "ANSIBLE_SSH_ARGS",
                 "-o ControlMaster=auto -o ControlPersist=60s -o ConnectionAttempts=10"
                         + " -o ServerAliveInterval=20 -o ServerAliveCountMax=6");
-        variables.put("ANSIBLE_NOCOLOR", "1");
     }
 
     private void read(Process process, String mark, PlaybookListener listener, Passwords.Options secrets)

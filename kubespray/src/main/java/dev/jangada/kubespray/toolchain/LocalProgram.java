@@ -5,8 +5,8 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs a program of this machine to its end. */
-final class LocalProgram {
+public final class LocalProgram {
 
     private LocalProgram() {}
 
@@ -23,7 +23,7 @@ final class LocalProgram {
      *
      * @param output standard output and standard error
      */
-    record Result(int exit, String output) {
+    public record Result(int exit, String output) {
 
         /** Why it has failed: Git and pip print advice and warnings around that. */
         String cause() {
@@ -36,7 +36,7 @@ final class LocalProgram {
         }
 
         /** The last line that is not empty, without a full stop. */
-        String lastLine() {
+        public String lastLine() {
             return output.lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
@@ -52,19 +52,29 @@ final class LocalProgram {
      * @throws CancellationException if the thread is interrupted; the program is ended
      */
     static Result run(String... words) {
-        var builder = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectInput(Path.of("/dev/null").toFile());
+        var builder = new ProcessBuilder(words);
         UserEnvironment.prepareForChild(builder.environment());
         // They would lead Git to another repository, and Python to other packages.
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_DIR") || name.startsWith("GIT_WORK"));
         builder.environment().keySet().removeAll(List.of("PYTHONPATH", "PYTHONHOME", "VIRTUAL_ENV"));
         builder.environment().put("GIT_TERMINAL_PROMPT", "0");
+        return run(builder, new byte[0]);
+    }
+
+    /** The same for a program with its own environment and standard input. */
+    public static Result run(ProcessBuilder builder, byte[] input) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Process process = builder.start();
+            Process process = builder.redirectErrorStream(true).start();
             try {
                 Future<byte[]> output =
                         threads.submit(() -> process.getInputStream().readAllBytes());
+                // If the program exits without reading its input, its own output explains why.
+                var _ = threads.submit(() -> {
+                    try (OutputStream in = process.getOutputStream()) {
+                        in.write(input);
+                    }
+                    return null;
+                });
                 int exit = process.waitFor();
                 return new Result(exit, new String(output.get(), StandardCharsets.UTF_8));
             } finally {
@@ -72,12 +82,18 @@ final class LocalProgram {
                 process.destroy();
             }
         } catch (IOException e) {
-            throw new Problem(e, ExitCode.FAILED, ToolchainMessage.NO_PROGRAM, words[0], FileFailure.reason(e));
+            throw new Problem(
+                    e,
+                    ExitCode.FAILED,
+                    ToolchainMessage.NO_PROGRAM,
+                    builder.command().getFirst(),
+                    FileFailure.reason(e));
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while running " + words[0]);
+            throw new CancellationException(
+                    "interrupted while running " + builder.command().getFirst());
         }
     }
 }
