@@ -6,6 +6,7 @@ import dev.jangada.lab.Parts;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.HostClusterOptions;
 import dev.jangada.lab.hosts.Layout;
+import dev.jangada.lab.kubespray.KubesprayLab;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Locale;
 final class HostsCommand {
 
     private static final String USAGE = "say: lab/hosts up|ssh|list|down; the first lines of the script tell more";
+    private static final String KUBESPRAY = "--kubespray";
 
     private final PrintStream say = new PrintStream(System.err, true, StandardCharsets.UTF_8);
     private final PrintStream print = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -50,6 +52,10 @@ final class HostsCommand {
         if (hosts.isUp()) {
             throw new LabException("the hosts are up already; see lab/hosts list");
         }
+        if (words.contains(KUBESPRAY)) {
+            upForKubespray(words);
+            return;
+        }
         // Before anything starts, so that a wrong word costs no time.
         choose(new HostClusterOptions(), words);
         say.println("Starting hosts in " + hosts.folder());
@@ -59,6 +65,31 @@ final class HostsCommand {
         say.println("They are up. Log in with: lab/hosts ssh node1");
         print.println("export KUBECONFIG=" + running.kubeconfig());
         print.println("inventory=" + running.inventory());
+        say.println("End them with: lab/hosts down");
+    }
+
+    private void upForKubespray(List<String> words) {
+        if (words.size() != 2 || !words.getFirst().equals(KUBESPRAY)) {
+            throw new LabException(KUBESPRAY + " takes a checkout of Kubespray, and no other options");
+        }
+        say.println("Starting empty hosts and a mirror in " + hosts.folder());
+        KubesprayLab lab = hosts.up(() -> KubesprayLab.start(hosts.folder(), Path.of(words.get(1)), true));
+        List<String> versions = lab.kubernetesVersions();
+        say.println("node1 to node5 are up, and the mirror has Kubernetes " + String.join(" and ", versions)
+                + ". To install a cluster:");
+        print.printf(
+                """
+                jangada cluster init trial --hosts %s --user %s --set kube_version=%s
+                cat %s >>trial/inventory/group_vars/all.yml
+                sed -i '/^kubespray:/r %s' trial/jangada.yaml
+                HOME=%s jangada cluster install --config trial/jangada.yaml
+                """,
+                lab.address("node1"),
+                KubesprayLab.USER,
+                versions.getFirst(),
+                lab.variables(),
+                lab.settings(),
+                lab.home());
         say.println("End them with: lab/hosts down");
     }
 
@@ -124,3 +155,4 @@ final class HostsCommand {
         say.println("Ended, and their disks are deleted");
     }
 }
+

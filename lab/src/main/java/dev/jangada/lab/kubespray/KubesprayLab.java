@@ -1,0 +1,92 @@
+package dev.jangada.lab.kubespray;
+
+import dev.jangada.lab.LabException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Five empty Debian hosts, {@code node1} to {@code node5}, and a mirror that is also their name server, in a network with no way out. All
+ * state is in the folder, so that a test can also use the hosts of {@code lab/hosts up --kubespray}.
+ *
+ * @param folder where the disks of the hosts and the files for their clients are
+ */
+public record KubesprayLab(Path folder) {
+
+    /** The account that Ansible logs in to; it can use sudo without a password. */
+    public static final String USER = "ops";
+
+    /**
+     * Starts the hosts, which needs root. The first start builds their file system and the mirror.
+     *
+     * @param checkout a Git checkout of Kubespray; it is only read
+     * @param detached whether the hosts outlive this JVM
+     * @throws LabException if the checkout is not Kubespray, or a host does not start
+     */
+    public static KubesprayLab start(Path folder, Path checkout, boolean detached) {
+        if (!Files.isRegularFile(checkout.resolve("cluster.yml"))) {
+            throw new LabException(checkout + " is not a checkout of Kubespray: it has no cluster.yml");
+        }
+        var lab = new KubesprayLab(folder);
+        try {
+            new LabBuilder(lab, detached).start(checkout.toAbsolutePath().normalize());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return lab;
+    }
+
+    /** The address of a host. */
+    public String address(String host) {
+        return lines(knownHosts()).stream()
+                .filter(line -> line.startsWith(host + ","))
+                .map(line -> line.substring(host.length() + 1, line.indexOf(' ')))
+                .findFirst()
+                .orElseThrow(() -> new LabException("there is no host " + host + " in " + folder));
+    }
+
+    /** The Kubernetes versions that the mirror has, oldest first. */
+    public List<String> kubernetesVersions() {
+        return lines(folder.resolve("kubernetes-versions"));
+    }
+
+    /** A home directory whose {@code .ssh} has the private key and the host keys. */
+    public Path home() {
+        return folder.resolve("home");
+    }
+
+    /** The private key for all hosts. */
+    public Path privateKey() {
+        return home().resolve(".ssh/id_ed25519");
+    }
+
+    /** The public keys of all hosts. */
+    public Path knownHosts() {
+        return home().resolve(".ssh/known_hosts");
+    }
+
+    /** A configuration for {@code ssh -F} that logs in to the hosts by name, as root. */
+    public Path sshConfiguration() {
+        return folder.resolve("ssh_config");
+    }
+
+    /** The variables that an inventory needs for these hosts, as YAML. */
+    public Path variables() {
+        return folder.resolve("variables.yml");
+    }
+
+    /** The keys that the section {@code kubespray} of {@code jangada.yaml} needs: the checkout and the mirror. */
+    public Path settings() {
+        return folder.resolve("settings.yaml");
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
