@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param commit the commit of the administrator's own version; usually that of the release
  * @param packages a directory with all Python packages that it needs; usually they come from pip's index
  * @param backupMaxAge the maximum age of the verified backup without which a cluster is not upgraded or reset
+ * @param mirror where the hosts download files and images, instead of the internet
  */
 public record KubespraySettings(
         Optional<String> release,
@@ -20,4 +21,17 @@ public record KubespraySettings(
         String url,
         Optional<String> commit,
         Optional<Path> packages,
-        Duration backupMaxAge) {}
+        Duration backupMaxAge,
+        MirrorSettings mirror) {
+
+    /** Settings without a mirror. */
+    public KubespraySettings(
+            Optional<String> release,
+            Optional<Path> directory,
+            String url,
+            Optional<String> commit,
+            Optional<Path> packages,
+            Duration backupMaxAge) {
+        this(release, directory, url, commit, packages, backupMaxAge, MirrorSettings.NONE);
+    }
+}

@@ -45,7 +45,11 @@ final class SettingValues {
                         text(KUBESPRAY_URL).orElse(fallback(KUBESPRAY_URL)),
                         text(KUBESPRAY_COMMIT),
                         path(KUBESPRAY_PACKAGES),
-                        span(KUBESPRAY_BACKUP_MAX_AGE)),
+                        span(KUBESPRAY_BACKUP_MAX_AGE),
+                        new MirrorSettings(
+                                text(KUBESPRAY_MIRROR),
+                                text(KUBESPRAY_MIRROR_REGISTRY),
+                                path(KUBESPRAY_MIRROR_CA_FILE))),
                 new NetworkSettings(list(NETWORKS_RESERVED), count(NETWORKS_PLANNED_NODES)),
                 repository(),
                 selection(),

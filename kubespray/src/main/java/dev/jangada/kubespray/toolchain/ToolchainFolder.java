@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.toolchain;
 
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.kubespray.mirror.MirrorVariables;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
@@ -14,9 +15,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The directory with the releases of Kubespray that were fetched, and the Python environments for them. What exists is used again; it can
@@ -55,6 +58,18 @@ public final class ToolchainFolder {
         }
     }
 
+    /** The interpreter of a Python environment with Ansible that an earlier command installed; downloads nothing. */
+    public Optional<Path> installedPython() {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> Files.exists(entry.resolve(FINISHED)))
+                    .map(PythonEnvironment::program)
+                    .filter(Files::isExecutable)
+                    .max(Comparator.naturalOrder());
+        } catch (IOException nothingInstalled) {
+            return Optional.empty();
+        }
+    }
+
     private Toolchain prepareAlone(KubesprayRelease release, Optional<Path> checkout) {
         String commit = settings.commit().orElse(release.commit());
         try {
@@ -74,8 +89,9 @@ public final class ToolchainFolder {
                     Checkout.fetch(settings.url(), release, commit, kubespray);
                 }
                 Checkout.verify(kubespray, release, commit);
+                Path python = python(release, kubespray.resolve("requirements.txt"));
                 return new Toolchain(
-                        release, kubespray, commit, python(release, kubespray.resolve("requirements.txt")));
+                        release, kubespray, commit, python, MirrorVariables.of(settings.mirror(), kubespray));
             }
         } catch (IOException e) {
             throw new Problem(e, ExitCode.FAILED, ToolchainMessage.UNWRITABLE, directory, FileFailure.reason(e));

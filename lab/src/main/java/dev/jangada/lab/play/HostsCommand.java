@@ -155,4 +155,3 @@ final class HostsCommand {
         say.println("Ended, and their disks are deleted");
     }
 }
-

@@ -53,6 +53,9 @@ public enum Setting implements Message {
             "https://github.com/kubernetes-sigs/kubespray"),
     KUBESPRAY_COMMIT("kubespray.commit", ValueType.WORD, "1c9add48975060f45396b34d8e022c30d7f80dab"),
     KUBESPRAY_PACKAGES("kubespray.packages", ValueType.PATH, "/srv/python-packages"),
+    KUBESPRAY_MIRROR("kubespray.mirror", ValueType.URL, "https://mirror.example.org/files"),
+    KUBESPRAY_MIRROR_REGISTRY("kubespray.mirrorRegistry", ValueType.URL, "https://registry.example.org:5000"),
+    KUBESPRAY_MIRROR_CA_FILE("kubespray.mirrorCaFile", ValueType.PATH, "/etc/ssl/private-ca.pem"),
     KUBESPRAY_BACKUP_MAX_AGE("kubespray.backupMaxAge", ValueType.TIME_SPAN, "30min", "1h"),
 
     NETWORKS("networks", ValueType.SECTION),

@@ -128,7 +128,7 @@ public final class ValueParser {
                         case PERIOD -> KeepWithin.parse(text);
                         case TIME_SPAN, TIME_SPAN_OR_NONE -> TimeSpans.parse(text);
                         case CADENCE -> Cadence.parse(text);
-                        case ENDPOINTS -> endpoint(text);
+                        case ENDPOINTS, URL -> endpoint(text);
                         case LABEL_SELECTOR -> LabelSelector.of(text);
                         case FIELD_SELECTOR -> FieldSelector.of(text);
                         case ALWAYS_OR_NEVER -> text.equals("always");

@@ -26,6 +26,8 @@ public enum ValueType {
     TEXTS("list of texts", "[^,]*[^\\s,][^,]*"),
     /** Addresses of etcd, or one. */
     ENDPOINTS("list of addresses", "(?:https?://)?" + Patterns.HOST + "/?"),
+    /** An HTTP or HTTPS URL without credentials, query or fragment. */
+    URL("URL", "https?://" + Patterns.HOST + "(?:/[A-Za-z0-9._~+/-]*)?"),
     /** Several IP networks, or one. */
     NETWORKS("list of networks", "[0-9A-Fa-f:.]+/\\d{1,3}"),
     /** The location of a repository. */
