@@ -8,6 +8,7 @@ import dev.jangada.hosts.facts.HostCertificate.Purpose;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.HostService;
 import dev.jangada.hosts.facts.Memory;
+import dev.jangada.hosts.facts.StaticPods;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
@@ -66,7 +67,10 @@ class HostFindingsTest {
                                 new HostService("docker", "inactive", "dead", true, Optional.empty())),
                         List.of(),
                         certificates,
-                        Optional.empty()));
+                        Optional.empty(),
+                        StaticPods.NONE,
+                        List.of(),
+                        List.of()));
     }
 
     private static List<String> sentences(HostStatus... hosts) {

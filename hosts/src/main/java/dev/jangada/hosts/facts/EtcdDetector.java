@@ -3,9 +3,7 @@ package dev.jangada.hosts.facts;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.facts.UnitFiles.Setting;
 import dev.jangada.hosts.inventory.ansible.ShellWords;
-import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.problem.Problem;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,34 @@ import java.util.stream.Stream;
 /** Finds out how etcd is installed, from the files of a host. */
 final class EtcdDetector {
 
-    static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+    /** An installation, with the parameters that a process of it would have. */
+    record Detected(EtcdInstallation installation, EtcdParameters parameters) {
+
+        private Detected(EtcdParameters parameters, EtcdLayout layout, String startedBy) {
+            this(parameters.installation(layout, startedBy), parameters);
+        }
+
+        /**
+         * Its process among those of the host, where workloads can run an etcd too.
+         *
+         * @param mainPid the main process of its service; 0 if there is none
+         */
+        Optional<EtcdProcess> process(List<HostProcess> processes, long mainPid) {
+            return processes.stream()
+                    .filter(process -> process.runs(StaticPod.ETCD))
+                    .filter(process -> process.pid() == mainPid || parameters.isSameMember(parametersOf(process)))
+                    .findFirst()
+                    .map(process -> new EtcdProcess(
+                            installation.startedBy(), process.pid(), parameters.differences(parametersOf(process))));
+        }
+
+        private static EtcdParameters parametersOf(HostProcess process) {
+            var running = new EtcdParameters();
+            running.variables(process.variables(), "");
+            running.flags(process.command(), "");
+            return running;
+        }
+    }
 
     private final Map<String, String> files;
 
@@ -24,21 +49,20 @@ final class EtcdDetector {
     }
 
     /**
-     * The etcds of a host, that of the cluster before that for events.
+     * The etcd installations of a host, static Pods before services.
      *
-     * @param files units, wrappers, environment files and the manifest, by their paths
+     * @param files units, wrappers and environment files by their paths
      */
-    static List<EtcdInstallation> detect(Map<String, String> files) {
+    static List<Detected> detect(Map<String, String> files, Manifests manifests) {
         var detector = new EtcdDetector(files);
-        return Stream.of(
-                        Optional.ofNullable(files.get(MANIFEST)).flatMap(EtcdDetector::staticPod),
-                        detector.service("etcd.service"),
-                        detector.service("etcd-events.service"))
+        return Stream.concat(
+                        manifests.pods().stream().map(EtcdDetector::staticPod),
+                        Stream.of(detector.service("etcd.service"), detector.service("etcd-events.service")))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<EtcdInstallation> service(String name) {
+    private Optional<Detected> service(String name) {
         var unit = new UnitFiles(name, files);
         List<Setting> commands = unit.all("ExecStart");
         if (commands.isEmpty()) {
@@ -71,7 +95,7 @@ final class EtcdDetector {
                         .filter(directory -> directory.startsWith("/"))
                         .reduce("/", (_, last) -> last),
                 start.file());
-        return Optional.of(parameters.installation(EtcdLayout.SERVICE, name));
+        return Optional.of(new Detected(parameters, EtcdLayout.SERVICE, name));
     }
 
     /**
@@ -80,7 +104,7 @@ final class EtcdDetector {
      * @param run the words of the command, or of the script that has it
      * @param more what the service adds to the script's arguments
      */
-    private EtcdInstallation container(String name, List<String> run, List<String> more, String file) {
+    private Detected container(String name, List<String> run, List<String> more, String file) {
         var parameters = new EtcdParameters();
         var mounts = new HashMap<String, String>();
         int at = run.indexOf("run") + 1;
@@ -91,7 +115,7 @@ final class EtcdDetector {
         parameters.flags(run.subList(Math.min(at + 1, run.size()), run.size()), file);
         parameters.flags(more, name);
         parameters.mounts(mounts);
-        return parameters.installation(EtcdLayout.DOCKER, name);
+        return new Detected(parameters, EtcdLayout.DOCKER, name);
     }
 
     /** Whether a word is the program in the container, and not a name or path that belongs to an option. */
@@ -121,14 +145,9 @@ final class EtcdDetector {
         parameters.variables(EnvironmentFile.parse(files.getOrDefault(path, "")), path);
     }
 
-    private static Optional<EtcdInstallation> staticPod(String manifest) {
-        JsonNode pod;
-        try {
-            pod = KubeYaml.read(manifest).path("spec");
-        } catch (Problem unreadable) {
-            // kubelet cannot read it either, and runs no etcd from it.
-            return Optional.empty();
-        }
+    private static Optional<Detected> staticPod(Manifests.Pod definition) {
+        JsonNode pod = definition.spec();
+        String manifest = definition.files().getLast();
         for (JsonNode container : pod.path("containers")) {
             if (!container.path("name").asText().equals("etcd")) {
                 continue;
@@ -140,13 +159,10 @@ final class EtcdDetector {
                             Map.of(
                                     variable.path("name").asText(),
                                     variable.path("value").asText()),
-                            MANIFEST));
-            var words = new ArrayList<String>();
-            container.path("command").forEach(word -> words.add(word.asText()));
-            container.path("args").forEach(word -> words.add(word.asText()));
-            parameters.flags(words, MANIFEST);
+                            manifest));
+            parameters.flags(Manifests.command(container), manifest);
             parameters.mounts(mounts(pod, container));
-            return Optional.of(parameters.installation(EtcdLayout.KUBEADM, MANIFEST));
+            return Optional.of(new Detected(parameters, EtcdLayout.KUBEADM, manifest));
         }
         return Optional.empty();
     }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An etcd as it is installed on a host: who starts it, and with which parameters. Kubespray can install a second one for events.
@@ -23,7 +24,7 @@ public record EtcdInstallation(
 
     /** Whether it holds only events, as Kubespray's {@code etcd_events_cluster_enabled} installs it. */
     public boolean isForEvents() {
-        return startedBy.equals("etcd-events.service");
+        return startedBy.matches("(.*/)?etcd-events\\.[^/]*");
     }
 
     /** The value of a parameter by its flag without hyphens at the beginning; empty if etcd's default counts. */
@@ -68,6 +69,25 @@ public record EtcdInstallation(
     /** The URLs under which clients reach it. */
     public List<String> clientUrls() {
         return values("advertise-client-urls");
+    }
+
+    /** The URLs that it listens on, for members and for clients. */
+    public List<String> listenUrls() {
+        return Stream.concat(values("listen-peer-urls").stream(), values("listen-client-urls").stream())
+                .toList();
+    }
+
+    /** The directories on the host that hold its certificates and keys. */
+    public List<String> certificateDirectories() {
+        return Stream.concat(
+                        parameters.stream()
+                                .filter(parameter -> parameter.name().matches(".*(cert|key|ca)-file"))
+                                .map(EtcdParameter::value),
+                        clientFiles.stream().flatMap(files -> Stream.of(files.ca(), files.certificate(), files.key())))
+                .filter(file -> file.startsWith("/") && file.lastIndexOf('/') > 0)
+                .map(file -> file.substring(0, file.lastIndexOf('/')))
+                .distinct()
+                .toList();
     }
 
     /** The URL under which a client on the host reaches it; etcd's own default if none is set. */

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Collects what etcd is started with. Variables come first, then flags, which count more.
@@ -15,6 +17,12 @@ import java.util.Optional;
 final class EtcdParameters {
 
     private static final String PREFIX = "ETCD_";
+
+    private static final Pattern COMPARED =
+            Pattern.compile("name|(data|wal)-dir|.*-(client|peer)-urls|.*(cert|key|ca)-file|force-new-cluster");
+
+    /** The values as etcd receives them, before paths are translated to those of the host. */
+    private final Map<String, String> literal = new LinkedHashMap<>();
 
     private final Map<String, EtcdParameter> parameters = new LinkedHashMap<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
@@ -32,21 +40,15 @@ final class EtcdParameters {
 
     /** Adds the flags among the words of a command. */
     void flags(List<String> words, String file) {
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (!word.startsWith("-")) {
-                continue;
-            }
-            String flag = word.replaceFirst("^--?", "");
-            int equals = flag.indexOf('=');
-            if (equals >= 0) {
-                put(flag.substring(0, equals), flag.substring(equals + 1), file);
-            } else if (i + 1 < words.size() && !words.get(i + 1).startsWith("-")) {
-                put(flag, words.get(++i), file);
-            } else {
-                put(flag, "true", file);
-            }
-        }
+        Flags.parse(words.stream().flatMap(this::expanded).toList()).forEach((name, value) -> put(name, value, file));
+    }
+
+    /** Source: systemd.service(5): {@code $NAME} as a word of its own becomes the words of that variable. */
+    private Stream<String> expanded(String word) {
+        return word.matches("\\$\\w+")
+                ? Stream.of(variables.getOrDefault(word.substring(1), "").split("\\s+"))
+                        .filter(part -> !part.isEmpty())
+                : Stream.of(word);
     }
 
     private void put(String name, String value, String file) {
@@ -56,6 +58,29 @@ final class EtcdParameters {
             whole = whole.replace("${" + variable.getKey() + "}", variable.getValue());
         }
         parameters.put(name, new EtcdParameter(name, whole, file));
+        literal.put(name, whole);
+    }
+
+    /** Whether a process with these parameters is this member: it has the same peer URLs, or the same name and data directory. */
+    boolean isSameMember(EtcdParameters process) {
+        return hasSame("initial-advertise-peer-urls", process)
+                || (hasSame("name", process) && hasSame("data-dir", process));
+    }
+
+    private boolean hasSame(String name, EtcdParameters other) {
+        return literal.containsKey(name) && literal.get(name).equals(other.literal.get(name));
+    }
+
+    /** Where a process differs from these parameters. Values that the runtime fills in, such as {@code $(POD_IP)}, are not compared. */
+    List<EtcdProcess.Difference> differences(EtcdParameters process) {
+        return Stream.concat(literal.keySet().stream(), process.literal.keySet().stream())
+                .distinct()
+                .filter(name -> COMPARED.matcher(name).matches())
+                .map(name -> new EtcdProcess.Difference(
+                        name, process.literal.getOrDefault(name, ""), literal.getOrDefault(name, "")))
+                .filter(one -> !one.running().equals(one.configured()))
+                .filter(one -> !one.configured().matches(".*[$%].*"))
+                .toList();
     }
 
     /**

@@ -4,7 +4,7 @@ import dev.jangada.problem.Message;
 
 /** The messages about facts of hosts. */
 enum FactsMessage implements Message {
-    /** The script did not reach its end: host, last line of its errors. */
+    /** The script did not reach its end: host, last line of its errors, exit code. */
     NO_FACTS,
     /** A file that etcd's settings name does not exist: host, path. */
     NO_CERTIFICATE,

@@ -34,9 +34,14 @@ final class FactsReport {
         return parts.containsKey("end");
     }
 
+    /** The text of a part; empty if the host has not sent it. */
+    String text(String name) {
+        return parts.getOrDefault(name, "");
+    }
+
     /** The lines of a part; none if the host has not sent it. */
     List<String> lines(String name) {
-        return parts.getOrDefault(name, "")
+        return text(name)
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
@@ -45,15 +50,16 @@ final class FactsReport {
 
     /** The contents of configuration files by their path, in the order in which systemd reads them. */
     Map<String, String> files() {
-        return of("file ");
+        return parts("file ");
     }
 
     /** PEM and kubeconfig lines with certificates by the path of their file. */
     Map<String, String> certificates() {
-        return of("certificates ");
+        return parts("certificates ");
     }
 
-    private Map<String, String> of(String type) {
+    /** The parts whose title begins with a text, by the rest of the title. */
+    Map<String, String> parts(String type) {
         var found = new LinkedHashMap<String, String>();
         parts.forEach((name, text) -> {
             if (name.startsWith(type)) {

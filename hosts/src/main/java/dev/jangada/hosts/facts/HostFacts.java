@@ -8,6 +8,7 @@ import dev.jangada.hosts.HostsMessage;
 import dev.jangada.hosts.LimitedOutput;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
  * @param etcd how etcd is installed; empty if it is not, or if its files cannot be read
  * @param certificates the certificates of Kubernetes and etcd, also those inside kubeconfigs
  * @param withoutRoot why files that only root can read are missing, if they are: certificates and etcd's parameters
+ * @param staticPods the static Pods with their manifests and state
+ * @param etcdProcesses the processes of those etcd installations that run
+ * @param addresses the IP addresses of its network interfaces; empty if they are unknown
  */
 public record HostFacts(
         String operatingSystem,
@@ -44,7 +48,10 @@ public record HostFacts(
         List<HostService> services,
         List<EtcdInstallation> etcd,
         List<HostCertificate> certificates,
-        Optional<Problem> withoutRoot) {
+        Optional<Problem> withoutRoot,
+        StaticPods staticPods,
+        List<EtcdProcess> etcdProcesses,
+        List<InetAddress> addresses) {
 
     private static final String SCRIPT = "facts.sh";
     private static final String DOCKER = "docker";
@@ -61,6 +68,8 @@ public record HostFacts(
         services = List.copyOf(services);
         etcd = List.copyOf(etcd);
         certificates = List.copyOf(certificates);
+        etcdProcesses = List.copyOf(etcdProcesses);
+        addresses = List.copyOf(addresses);
     }
 
     /**
@@ -91,7 +100,7 @@ public record HostFacts(
         CommandResult result = host.run(script, clock);
         var report = new FactsReport(mark, output.toString(StandardCharsets.UTF_8));
         if (!report.isWhole()) {
-            throw new Problem(ExitCode.FAILED, FactsMessage.NO_FACTS, host.name(), result.lastError());
+            throw new Problem(ExitCode.FAILED, FactsMessage.NO_FACTS, host.name(), result.lastError(), result.exit());
         }
         return of(report, clock.ahead(), withoutRoot);
     }
@@ -99,6 +108,13 @@ public record HostFacts(
     static HostFacts of(FactsReport report, Optional<Duration> clockAhead, Optional<Problem> withoutRoot) {
         List<String> os = report.lines("os");
         String name = FactsReport.value(os, "PRETTY_NAME");
+        List<HostService> services = HostService.parse(report);
+        Manifests manifests = Manifests.parse(report.parts("manifest "));
+        List<EtcdDetector.Detected> etcd = EtcdDetector.detect(report.files(), manifests);
+        List<HostProcess> processes = HostProcess.parse(report);
+        List<EtcdProcess> etcdProcesses = etcd.stream()
+                .flatMap(one -> one.process(processes, mainPid(services, one.installation())).stream())
+                .toList();
         return new HostFacts(
                 name.isEmpty() ? FactsReport.value(os, "NAME") : name,
                 String.join(" ", report.lines("kernel")),
@@ -106,13 +122,30 @@ public record HostFacts(
                 clockAhead,
                 Memory.parse(report.lines("memory")),
                 DiskSpace.parse(report.lines("disks")),
-                HostService.parse(report),
-                EtcdDetector.detect(report.files()),
+                services,
+                etcd.stream().map(EtcdDetector.Detected::installation).toList(),
                 report.certificates().entrySet().stream()
                         .flatMap(file -> HostCertificate.parse(file.getKey(), file.getValue()).stream())
                         .sorted(Comparator.comparing(HostCertificate::file))
                         .toList(),
-                withoutRoot);
+                withoutRoot,
+                StaticPods.of(
+                        report,
+                        manifests,
+                        processes,
+                        process -> etcdProcesses.stream()
+                                .anyMatch(one -> one.pid() == process.pid()
+                                        && one.startedBy().startsWith("/"))),
+                etcdProcesses,
+                HostAddresses.parse(report.lines("addresses")));
+    }
+
+    private static long mainPid(List<HostService> services, EtcdInstallation etcd) {
+        return services.stream()
+                .filter(service -> etcd.startedBy().equals(service.name() + ".service"))
+                .mapToLong(HostService::mainPid)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Source: proc(5): the first number of /proc/uptime are seconds. */
@@ -127,6 +160,33 @@ public record HostFacts(
     /** The etcd of the cluster; empty if there is none, or if its files cannot be read. */
     public Optional<EtcdInstallation> clusterEtcd() {
         return etcd.stream().filter(one -> !one.isForEvents()).findFirst();
+    }
+
+    /** The separate etcd for events; empty if the host has none. The API server does not stay up without it. */
+    public Optional<EtcdInstallation> eventsEtcd() {
+        return etcd.stream().filter(EtcdInstallation::isForEvents).findFirst();
+    }
+
+    /** The process of an etcd installation; empty if none runs. */
+    public Optional<EtcdProcess> process(EtcdInstallation installation) {
+        return etcdProcesses.stream()
+                .filter(process -> process.startedBy().equals(installation.startedBy()))
+                .findFirst();
+    }
+
+    /** The log line that says why an etcd exited, whether it is a static Pod or a service; empty if it runs or has left none. */
+    public Optional<String> lastError(EtcdInstallation installation) {
+        return installation.layout() == EtcdLayout.KUBEADM
+                ? staticPods.pods().stream()
+                        .filter(pod -> pod.manifest().equals(installation.startedBy()))
+                        .findFirst()
+                        .flatMap(StaticPod::lastError)
+                : service(installation.startedBy().replace(".service", "")).flatMap(HostService::lastError);
+    }
+
+    /** The IP addresses that an etcd is configured to listen on and that the host does not have. It cannot start with any of them. */
+    public List<String> missingAddresses(EtcdInstallation installation) {
+        return addresses.isEmpty() ? List.of() : HostAddresses.missing(installation.listenUrls().stream(), addresses);
     }
 
     /**

@@ -12,10 +12,24 @@ import java.util.Optional;
  * @param detail a more exact state, for example {@code running} or {@code auto-restart}
  * @param isEnabled whether it starts with the host; if not, it may be off on purpose
  * @param version the version of its program, if the program tells it
+ * @param mainPid the ID of its main process; 0 if it has none
+ * @param lastError the log line that says why it exited, if it has failed or systemd keeps restarting it
  */
-public record HostService(String name, String state, String detail, boolean isEnabled, Optional<String> version) {
+public record HostService(
+        String name,
+        String state,
+        String detail,
+        boolean isEnabled,
+        Optional<String> version,
+        long mainPid,
+        Optional<String> lastError) {
 
     private static final String SUFFIX = ".service";
+
+    /** A service without a known process or error. */
+    public HostService(String name, String state, String detail, boolean isEnabled, Optional<String> version) {
+        this(name, state, detail, isEnabled, version, 0, Optional.empty());
+    }
 
     /** Whether it runs. */
     public boolean isRunning() {
@@ -31,9 +45,9 @@ public record HostService(String name, String state, String detail, boolean isEn
     static List<HostService> parse(FactsReport report) {
         var services = new ArrayList<HostService>();
         var lines = new ArrayList<String>();
-        for (String line : report.lines("services")) {
-            // systemctl prints the ID first. Empty lines between services are gone already.
-            if (line.startsWith("Id=") && !lines.isEmpty()) {
+        // systemctl prints a service's properties in its own order. Empty lines separate the services.
+        for (String line : report.text("services").lines().map(String::strip).toList()) {
+            if (line.isEmpty()) {
                 add(services, lines, report);
                 lines.clear();
             }
@@ -47,12 +61,15 @@ public record HostService(String name, String state, String detail, boolean isEn
         String id = FactsReport.value(lines, "Id");
         if (id.endsWith(SUFFIX) && !FactsReport.value(lines, "LoadState").equals("not-found")) {
             String name = id.substring(0, id.length() - SUFFIX.length());
+            String pid = FactsReport.value(lines, "MainPID");
             services.add(new HostService(
                     name,
                     FactsReport.value(lines, "ActiveState"),
                     FactsReport.value(lines, "SubState"),
                     !List.of("disabled", "masked").contains(FactsReport.value(lines, "UnitFileState")),
-                    version(report.lines("version " + name))));
+                    version(report.lines("version " + name)),
+                    pid.matches("\\d{1,10}") ? Long.parseLong(pid) : 0,
+                    ExitReason.ofService(report.lines("journal " + name))));
         }
     }
 

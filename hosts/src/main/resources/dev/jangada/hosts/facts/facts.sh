@@ -33,9 +33,18 @@ cat /proc/uptime
 part memory
 head -n 3 /proc/meminfo
 
+part addresses
+sed -n -e '/|--/h' -e '/32 host LOCAL/{g;s/.*-- //p;}' /proc/net/fib_trie 2>/dev/null | sort -u
+cut -d ' ' -f 1 /proc/net/if_inet6 2>/dev/null
+
 part services
-timeout 5 systemctl show -p Id -p LoadState -p ActiveState -p SubState -p UnitFileState kubelet.service containerd.service docker.service crio.service \
-  cri-dockerd.service etcd.service etcd-events.service 2>/dev/null
+services=$(timeout 5 systemctl show -p Id -p LoadState -p ActiveState -p SubState -p UnitFileState -p MainPID kubelet.service containerd.service docker.service crio.service \
+  cri-dockerd.service etcd.service etcd-events.service 2>/dev/null)
+printf '%s\n' "$services"
+for name in $(printf '%s\n\n' "$services" | sed -n -e '/./{H;d;}' -e x -e '/SubState=\(failed\|auto-restart\)/s/.*\nId=\([a-z-]*\)\.service.*/\1/p'); do
+  part "journal $name"
+  timeout 3 journalctl --quiet --no-pager --output=cat --lines=200 --unit="$name.service" </dev/null 2>/dev/null | tail -c 30000
+done
 for name in kubelet containerd crio docker; do
   program=$(command -v "$name") && is_program "$program" || continue
   part "version $name"
@@ -59,7 +68,47 @@ for unit in etcd etcd-events; do
   done
   places="$places $(cat $files 2>/dev/null | sed -n 's/^ETCD_DATA_DIR=//p')"
 done
-file /etc/kubernetes/manifests/etcd.yaml
+
+# Processes count, not files. Source: proc_pid_stat(5): field 22 is the start time, in hundredths of a second since boot.
+set +f
+read -r now _ </proc/uptime
+kubelet_flags=
+for path in $(grep -lsxE 'etcd|kube-apiserver|kube-controller|kube-scheduler|kubelet' /proc/[0-9]*/comm); do
+  pid=${path#/proc/}
+  pid=${pid%/comm}
+  { read -r name <"$path" && read -r _ _ state _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ started _ <"/proc/$pid/stat"; } 2>/dev/null || continue
+  [ "$state" != Z ] || continue
+  part "process $pid $name $((${now%.*} - started / 100))"
+  case $name in
+    kubelet) kubelet_flags=$(tr '\0' ' ' <"/proc/$pid/cmdline") ;;
+    etcd)
+      tr '\0' '\n' <"/proc/$pid/cmdline"
+      part "variables $pid"
+      tr '\0' '\n' <"/proc/$pid/environ" | grep '^ETCD_' | grep -v PASSWORD
+      ;;
+  esac 2>/dev/null
+done
+
+kubelet_flag() { printf '%s\n' "$kubelet_flags" | sed -n "s/.* --$1[= ]\([^ ]*\).*/\1/p"; }
+manifests=$(kubelet_flag pod-manifest-path)
+for path in "$(kubelet_flag config)" /etc/kubernetes/kubelet-config.yaml /var/lib/kubelet/config.yaml; do
+  [ -n "$manifests" ] || manifests=$(sed -n 's/^staticPodPath: *["'\'']\{0,1\}\(\/[^"'\''[:space:]]*\).*/\1/p' "$path" 2>/dev/null)
+done
+manifests=${manifests:-/etc/kubernetes/manifests}
+# kubelet reads every file there whose name does not begin with a dot.
+for path in "${manifests%/}"/*; do
+  [ -f "$path" ] && [ -r "$path" ] || continue
+  part "manifest $path"
+  head -c 100000 <"$path"
+done
+for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+  # shellcheck disable=SC2012 # kubelet chooses these names, and they have no spaces.
+  for path in $(ls -tL /var/log/pods/kube-system_"$name"-*/"$name"/*.log 2>/dev/null | head -n 2); do
+    part "log $name $path"
+    tail -c 30000 <"$path"
+  done
+done
+set -f
 
 part disks
 existing=

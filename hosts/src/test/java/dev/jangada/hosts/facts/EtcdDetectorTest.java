@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class EtcdDetectorTest {
 
     private static final String UNIT = "/etc/systemd/system/etcd.service";
+    private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
     private static final String ENV = "/etc/etcd.env";
     private static final CertificateFiles MEMBER = new CertificateFiles(
             "/etc/ssl/etcd/ssl/ca.pem", "/etc/ssl/etcd/ssl/member-node1.pem", "/etc/ssl/etcd/ssl/member-node1-key.pem");
@@ -31,8 +32,15 @@ class EtcdDetectorTest {
         }
     }
 
+    private List<EtcdInstallation> detectAll() {
+        Manifests manifests = Manifests.parse(Map.of(MANIFEST, files.getOrDefault(MANIFEST, "")));
+        return EtcdDetector.detect(files, manifests).stream()
+                .map(EtcdDetector.Detected::installation)
+                .toList();
+    }
+
     private EtcdInstallation detect() {
-        List<EtcdInstallation> found = EtcdDetector.detect(files);
+        List<EtcdInstallation> found = detectAll();
         assertThat(found).hasSize(1);
         return found.getFirst();
     }
@@ -131,7 +139,7 @@ class EtcdDetectorTest {
 
     @Test
     void aStaticPod() {
-        add(EtcdDetector.MANIFEST, "etcd.yaml");
+        add(MANIFEST, "etcd.yaml");
         EtcdInstallation etcd = detect();
         assertThat(etcd.layout()).isEqualTo(EtcdLayout.KUBEADM);
         assertThat(etcd.startedBy()).isEqualTo("/etc/kubernetes/manifests/etcd.yaml");
@@ -142,7 +150,7 @@ class EtcdDetectorTest {
                         "/etc/kubernetes/ssl/etcd/ca.crt",
                         "/etc/kubernetes/ssl/etcd/server.crt",
                         "/etc/kubernetes/ssl/etcd/server.key"));
-        assertThat(etcd.parameters()).contains(new EtcdParameter("snapshot-count", "10000", EtcdDetector.MANIFEST));
+        assertThat(etcd.parameters()).contains(new EtcdParameter("snapshot-count", "10000", MANIFEST));
     }
 
     @Test
@@ -153,16 +161,16 @@ class EtcdDetectorTest {
         files.put(
                 "/etc/systemd/system/etcd-events.service",
                 files.getOrDefault(UNIT, "").replace("/etc/etcd.env", "/etc/etcd-events.env"));
-        assertThat(EtcdDetector.detect(files))
+        assertThat(detectAll())
                 .extracting(EtcdInstallation::memberName, EtcdInstallation::isForEvents)
                 .containsExactly(tuple("etcd1", false), tuple("etcd1-events", true));
     }
 
     @Test
     void none() {
-        assertThat(EtcdDetector.detect(files)).isEmpty();
-        files.put(EtcdDetector.MANIFEST, "spec: [");
+        assertThat(detectAll()).isEmpty();
+        files.put(MANIFEST, "spec: [");
         files.put(UNIT, "");
-        assertThat(EtcdDetector.detect(files)).isEmpty();
+        assertThat(detectAll()).isEmpty();
     }
 }

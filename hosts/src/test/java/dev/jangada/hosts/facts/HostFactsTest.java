@@ -24,7 +24,7 @@ class HostFactsTest {
 
     private static final String MARK = "4f1c";
 
-    private static HostFacts facts(String output) {
+    static HostFacts facts(String output) {
         return HostFacts.of(
                 new FactsReport(MARK, output.replaceAll("(?m)^== ", MARK + " ")),
                 Optional.of(Duration.ZERO),

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.EtcdLayout;
+import dev.jangada.hosts.facts.EtcdProcess;
 import dev.jangada.hosts.facts.HostFacts;
+import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.Layout;
 import dev.jangada.lab.hosts.SharedHosts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -57,6 +61,10 @@ class FactsOverSshTest {
             assertThat(etcd.layout()).isEqualTo(EtcdLayout.DOCKER);
             assertThat(etcd.memberName()).isEqualTo("etcd1");
             assertThat(etcd.clientFiles().orElseThrow().read(host)).isNotNull();
+            assertThat(facts.process(etcd).orElseThrow().differences()).isEmpty();
+            assertThat(facts.addresses())
+                    .contains(InetAddress.ofLiteral(cluster.host("node1").address()));
+            assertThat(facts.missingAddresses(etcd)).isEmpty();
 
             String address = cluster.host("node1").address();
             InetSocketAddress way = host.forward(address, 2379).orElseThrow();
@@ -90,6 +98,67 @@ class FactsOverSshTest {
         } finally {
             machine.run("sed", "-i", "1d", "/etc/ssh/sshd_config").orFail();
             machine.run("systemctl", "restart", "ssh").orFail();
+        }
+    }
+
+    @Test
+    void aChangedAddressIsNamedBeforeAndAfterTheRestart(@SharedHosts(layout = Layout.DOCKER) HostCluster cluster)
+            throws IOException {
+        SystemdHost machine = cluster.host("node1");
+        String settings = machine.read("/etc/etcd.env");
+        try (var user = new TestUser(home);
+                ConnectedHost host = connect(user, cluster, "root")) {
+            machine.shell(
+                    "sed -i 's|^ETCD_LISTEN_PEER_URLS=.*|ETCD_LISTEN_PEER_URLS=https://192.0.2.1:2380|' /etc/etcd.env");
+            HostFacts facts = HostFacts.read(host, LIMIT);
+            EtcdInstallation etcd = facts.clusterEtcd().orElseThrow();
+            assertThat(facts.missingAddresses(etcd)).containsExactly("192.0.2.1");
+            assertThat(facts.process(etcd).orElseThrow().differences())
+                    .extracting(EtcdProcess.Difference::name)
+                    .containsExactly("listen-peer-urls");
+
+            machine.run("systemctl", "restart", "etcd");
+            Wait.until(
+                    Duration.ofMinutes(1),
+                    () -> HostFacts.read(host, LIMIT)
+                            .lastError(etcd)
+                            .filter(line -> line.contains("cannot assign requested address"))
+                            .isPresent(),
+                    () -> new IllegalStateException("the error of etcd is not named"));
+        } finally {
+            machine.write("/etc/etcd.env", settings);
+            machine.run("systemctl", "restart", "etcd");
+            cluster.awaitEtcd();
+        }
+    }
+
+    /** Shows that kubelet chooses among manifests, and writes logs, as the facts assume. */
+    @Test
+    @Tag("full")
+    void aCopyOfAManifestIsWhatKubeletRuns() throws IOException {
+        try (var cluster = HostCluster.start(
+                        options -> options.masters(1).layout(Layout.KUBEADM).kubernetes());
+                var user = new TestUser(home);
+                ConnectedHost host = connect(user, cluster, "root")) {
+            HostFacts facts = HostFacts.read(host, LIMIT);
+            assertThat(facts.staticPods().pods())
+                    .extracting(StaticPod::state)
+                    .hasSize(4)
+                    .containsOnly(StaticPod.State.RUNNING);
+            assertThat(facts.etcdProcesses().getFirst().differences()).isEmpty();
+
+            cluster.host("node1")
+                    .shell("cd /etc/kubernetes/manifests; sed s/--secure-port/--secure-prot/ kube-apiserver.yaml"
+                            + " >kube-apiserver.yaml.bak; systemctl restart kubelet");
+            Wait.until(
+                    Duration.ofMinutes(3),
+                    () -> HostFacts.read(host, LIMIT)
+                            .staticPods()
+                            .duplicates()
+                            .getFirst()
+                            .lastError()
+                            .equals(Optional.of("Error: unknown flag: --secure-prot")),
+                    () -> new IllegalStateException("the error of the copy is not named"));
         }
     }
 

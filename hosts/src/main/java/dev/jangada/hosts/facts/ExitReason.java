@@ -1,0 +1,83 @@
+package dev.jangada.hosts.facts;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the line in the log of etcd or a Kubernetes component that says why it exited. */
+final class ExitReason {
+
+    private static final int MAX_LENGTH = 400;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** What Go, its flag parsers, klog, zap (etcd 3.5 and later) and capnslog (etcd 3.4) write when a program gives up. */
+    private static final Pattern FATAL = Pattern.compile("^(panic: |fatal error: |Error: |F\\d{4} )"
+            + "|^(flag provided but not defined|invalid (boolean )?value )"
+            + "|\"command failed\"|\"level\":\"(fatal|panic)\"|\"msg\":\"failed to verify flags\"|^\\S+ \\S+ C \\| ");
+
+    private static final Pattern CRI_PREFIX = Pattern.compile("^\\S+ std(out|err) [FP] ?");
+    private static final Pattern LOG_HEADER =
+            Pattern.compile("^([IWEF]\\d{4} [\\d:.]+ +\\d+ \\S+\\] |\\S+ \\S+ [CEWNI] \\| )");
+    private static final Pattern FROM_SYSTEMD = Pattern.compile("^(\\S+\\.service: |Failed to start |Stopp(ed|ing) )");
+
+    private ExitReason() {}
+
+    /** The last fatal line of a log, or else its last line. */
+    static Optional<String> of(List<String> lines) {
+        return fatalLine(lines).or(() -> lines.reversed().stream().findFirst().map(ExitReason::readable));
+    }
+
+    /** The last fatal line of a log. */
+    static Optional<String> fatalLine(List<String> lines) {
+        return lines.reversed().stream()
+                .filter(line -> FATAL.matcher(line).find())
+                .findFirst()
+                .map(ExitReason::readable);
+    }
+
+    /** Why a service exited, from the end of its journal; systemd's own words only if the program wrote nothing. */
+    static Optional<String> ofService(List<String> journal) {
+        List<String> lastRun = journal.reversed().stream()
+                .takeWhile(line -> !line.matches("Start(ing|ed) \\S+(\\.service)?( - .*|: .*|\\.+)"))
+                .toList()
+                .reversed();
+        return of(lastRun.stream()
+                        .filter(line -> !FROM_SYSTEMD.matcher(line).find())
+                        .toList())
+                .or(() -> lastRun.stream().findFirst().map(ExitReason::readable));
+    }
+
+    /** What a container wrote, from a log in the format of CRI or of Docker. */
+    static List<String> containerLines(String log) {
+        return log.lines()
+                .map(line -> line.startsWith("{\"log\":")
+                        ? json(line).path("log").asText(line)
+                        : CRI_PREFIX.matcher(line).replaceFirst(""))
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    /** A line without time, stack trace and control characters. */
+    private static String readable(String line) {
+        JsonNode entry = line.startsWith("{") ? json(line) : MissingNode.getInstance();
+        String text = entry.has("msg")
+                ? entry.path("msg").asText()
+                        + (entry.has("error") ? ": " + entry.path("error").asText() : "")
+                : LOG_HEADER.matcher(line).replaceFirst("");
+        String plain = text.replaceAll("[\\p{Cc}\\p{Cf}]+", " ").strip();
+        return plain.length() > MAX_LENGTH ? plain.substring(0, MAX_LENGTH) + "…" : plain;
+    }
+
+    private static JsonNode json(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (JsonProcessingException cutOff) {
+            return MissingNode.getInstance();
+        }
+    }
+}

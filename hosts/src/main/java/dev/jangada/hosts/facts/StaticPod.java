@@ -1,0 +1,73 @@
+package dev.jangada.hosts.facts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A static Pod of a host: the files that define it, and whether it runs.
+ *
+ * @param name its name in the manifest, for example {@code kube-apiserver}
+ * @param manifests all files that define it, in the order in which kubelet reads them; more than one is a mistake
+ * @param flags the flags of its first container without leading hyphens, for control plane components only
+ * @param state whether its process runs
+ * @param restarts how often kubelet has restarted its container
+ * @param lastError the log line that says why it exited; also set if it exited with an error and was restarted within the last two minutes
+ */
+public record StaticPod(
+        String name,
+        List<String> manifests,
+        Map<String, String> flags,
+        State state,
+        int restarts,
+        Optional<String> lastError) {
+
+    /** The name of etcd's Pod. */
+    public static final String ETCD = "etcd";
+
+    /** The name of the API server's Pod. */
+    public static final String API_SERVER = "kube-apiserver";
+
+    /** The static Pods of a control plane node. */
+    public static final List<String> CONTROL_PLANE =
+            List.of(ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler");
+
+    /** Whether the process of a static Pod runs. */
+    public enum State {
+        /** Its process runs, which does not mean that it is ready. */
+        RUNNING("running"),
+        /** It has run and has exited. If kubelet runs, it restarts the container with a growing delay. */
+        EXITED("exited"),
+        /** It has neither a process nor a log: kubelet has not started it. */
+        NOT_STARTED("not-started"),
+        /** Not checked, because it is not a control plane component. */
+        UNKNOWN("unknown");
+
+        private final String word;
+
+        State(String word) {
+            this.word = word;
+        }
+
+        /** The stable word for JSON. */
+        public String word() {
+            return word;
+        }
+    }
+
+    /** Copies the collections. */
+    public StaticPod {
+        manifests = List.copyOf(manifests);
+        flags = Map.copyOf(flags);
+    }
+
+    /** The manifest that kubelet runs: of several, the last one in alphabetical order. */
+    public String manifest() {
+        return manifests.getLast();
+    }
+
+    /** Whether it was checked and does not run. */
+    public boolean isDown() {
+        return state == State.EXITED || state == State.NOT_STARTED;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.jangada.hosts.facts;
+
+import static dev.jangada.hosts.facts.HostFactsTest.facts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.groups.Tuple.tuple;
+
+import dev.jangada.hosts.facts.EtcdProcess.Difference;
+import dev.jangada.hosts.facts.StaticPod.State;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What runs on a host, as opposed to what its files say. The log lines are those of etcd 3.4 to 3.6 and Kubernetes 1.34. */
+class RunningStateTest {
+
+    private static final String DIRECTORY = "/etc/kubernetes/manifests/";
+    private static final String PEER = "--initial-advertise-peer-urls=https://10.0.0.11:2380";
+
+    private static String manifest(String file, String name, String... flags) {
+        return """
+            == manifest %s%s
+            {"kind": "Pod", "metadata": {"name": "%s", "namespace": "kube-system"},
+             "spec": {"containers": [{"name": "%3$s", "command": ["%3$s", "%s"]}]}}
+            """.formatted(DIRECTORY, file, name, String.join("\", \"", flags));
+    }
+
+    private static String log(String pod, int restarts, String... lines) {
+        return "== log %1$s /var/log/pods/kube-system_%1$s-cp1_4f/%1$s/%2$d.log\n".formatted(pod, restarts)
+                + String.join(
+                        "",
+                        List.of(lines).stream()
+                                .map(line -> "2026-01-02T03:04:05.6Z stderr F " + line + "\n")
+                                .toList());
+    }
+
+    @Test
+    void theLastOfSeveralManifestsCounts() {
+        HostFacts facts = facts(manifest("etcd.yaml.bak", "etcd", "--name=copy")
+                + manifest("etcd.yaml", "etcd", "--name=cp1")
+                + manifest("kube-vip.yaml", "kube-vip", "--password=secret")
+                + "== manifest " + DIRECTORY + "notes.txt\nspec: [\n");
+        assertThat(facts.staticPods().duplicates())
+                .extracting(StaticPod::name, StaticPod::manifests)
+                .containsExactly(tuple("etcd", List.of(DIRECTORY + "etcd.yaml", DIRECTORY + "etcd.yaml.bak")));
+        assertThat(facts.etcd())
+                .extracting(EtcdInstallation::memberName, EtcdInstallation::startedBy)
+                .containsExactly(tuple("copy", DIRECTORY + "etcd.yaml.bak"));
+        assertThat(facts.staticPods().invalidManifests()).containsExactly(DIRECTORY + "notes.txt");
+        assertThat(facts.staticPods().pod("kube-vip").orElseThrow().flags()).isEmpty();
+    }
+
+    @Test
+    void eachPodHasItsStateAndTheReasonForItsExit() {
+        HostFacts facts = facts(manifest("etcd.yaml", "etcd", PEER)
+                + manifest("a.yaml", "kube-apiserver", "--secure-port=6443")
+                + manifest("c.yaml", "kube-controller-manager", "--v=2")
+                + manifest("s.yaml", "kube-scheduler", "--v=2")
+                + "== process 70 etcd 900\netcd\n--name=of-a-workload\n"
+                + "== process 71 kube-controller 900\n"
+                + "== process 72 kube-apiserver 3\n"
+                + log("etcd", 7, "panic: assertion failed", "goroutine 1 [running]:", "main.main()")
+                + log("kube-apiserver", 4, "I0102 03:04:05.6 1 server.go:1] starting")
+                + log("kube-apiserver", 3, "E0102 03:04:05.6 1 run.go:72] \"command failed\" err=\"no \u001b[2Jetcd\"")
+                + log("kube-controller-manager", 1)
+                + log("kube-controller-manager", 0, "Error: long ago"));
+        assertThat(facts.staticPods().pods())
+                .extracting(StaticPod::state, StaticPod::restarts, StaticPod::lastError)
+                .containsExactly(
+                        tuple(State.RUNNING, 4, Optional.of("\"command failed\" err=\"no  [2Jetcd\"")),
+                        tuple(State.RUNNING, 1, Optional.empty()),
+                        tuple(State.EXITED, 7, Optional.of("panic: assertion failed")),
+                        tuple(State.NOT_STARTED, 0, Optional.empty()));
+        assertThat(facts.lastError(facts.clusterEtcd().orElseThrow())).contains("panic: assertion failed");
+    }
+
+    @Test
+    void fatalLinesOfEveryLogFormat() {
+        assertThat(ExitReason.of(List.of(
+                        "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"bind: no\",\"stacktrace\":\"x\"}",
+                        "bye")))
+                .contains("discovery failed: bind: no");
+        assertThat(ExitReason.of(List.of("2026-01-02 03:04:05.6 C | etcdmain: no space", "bye")))
+                .contains("etcdmain: no space");
+        assertThat(ExitReason.of(ExitReason.containerLines(
+                        "{\"log\":\"Error: unknown flag: --x\\n\",\"stream\":\"stderr\"}\n{\"log\":\"Usage\\n\"}")))
+                .contains("Error: unknown flag: --x");
+        assertThat(ExitReason.ofService(List.of(
+                        "panic: of an earlier run",
+                        "Starting etcd.service - etcd...",
+                        "permission denied",
+                        "etcd.service: Failed with result 'exit-code'.")))
+                .contains("permission denied");
+    }
+
+    @Test
+    void aProcessWithOtherSettingsThanItsFile() {
+        HostFacts facts = facts(manifest("etcd.yaml", "etcd", PEER, "--data-dir=/new", "--initial-cluster=a=b")
+                + "== process 70 etcd 900\netcd\n" + PEER + "\n== variables 70\nETCD_DATA_DIR=/old\n");
+        assertThat(facts.process(facts.clusterEtcd().orElseThrow())
+                        .orElseThrow()
+                        .differences())
+                .containsExactly(new Difference("data-dir", "/old", "/new"));
+        assertThat(facts.staticPods().pod("etcd").orElseThrow().state()).isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void addressesThatTheHostNoLongerHas() {
+        String etcd = manifest(
+                "etcd.yaml",
+                "etcd",
+                "--listen-peer-urls=https://10.0.0.11:2380,https://[fd00::1]:2380,https://[fd00::2]:2380",
+                "--listen-client-urls=https://127.0.0.1:2379,http://0.0.0.0:1,http://localhost:2,https://10.0.0.21:2379",
+                "--advertise-client-urls=https://203.0.113.1:2379");
+        HostFacts facts = facts(etcd + "== addresses\n10.0.0.21\nfd000000000000000000000000000001\n");
+        EtcdInstallation installation = facts.clusterEtcd().orElseThrow();
+        assertThat(facts.missingAddresses(installation)).containsExactly("10.0.0.11", "fd00::2");
+        assertThat(facts(etcd).missingAddresses(installation))
+                .as("unknown addresses are not missing")
+                .isEmpty();
+    }
+}
