@@ -24,6 +24,7 @@ public final class ClusterCommand implements Runnable {
                 .put("import", () -> new ClusterImportCommand(jangada))
                 .put("check", () -> new ClusterCheckCommand(jangada))
                 .put("show", () -> new ClusterShowCommand(jangada))
+                .put("downloads", () -> new ClusterDownloadsCommand(jangada))
                 .put("install", () -> new ClusterInstallCommand(jangada))
                 .put("scale", () -> new ClusterScaleCommand(jangada))
                 .put("remove-node", () -> new ClusterRemoveNodeCommand(jangada))

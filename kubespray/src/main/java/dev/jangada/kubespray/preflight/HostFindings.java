@@ -3,32 +3,34 @@ package dev.jangada.kubespray.preflight;
 import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.check.Severity;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Collects findings about hosts. What applies to several hosts in the same way becomes one finding. */
-final class HostFindings {
+public final class HostFindings {
 
     private static final int MOST_NAMES = 8;
 
     private final Set<String> about;
-    private final Map<Key, List<String>> hosts = new LinkedHashMap<>();
+    private final Map<Key, Set<String>> hosts = new LinkedHashMap<>();
 
-    private record Key(Severity severity, PreflightRule rule, List<Object> arguments) {}
+    private record Key(Severity severity, Message rule, List<Object> arguments) {}
 
     /**
      * No findings yet.
      *
      * @param about the hosts that are checked; the others are only there to be compared with
      */
-    HostFindings(Collection<String> about) {
+    public HostFindings(Collection<String> about) {
         this.about = Set.copyOf(about);
     }
 
@@ -42,17 +44,18 @@ final class HostFindings {
      *
      * @param arguments those of the message behind the names of the hosts; numbers as texts, if they are printed without separators
      */
-    void add(Severity severity, PreflightRule rule, String host, Object... arguments) {
+    public void add(Severity severity, Message rule, String host, Object... arguments) {
         if (about.contains(host) || Arrays.stream(arguments).anyMatch(about::contains)) {
-            hosts.computeIfAbsent(new Key(severity, rule, Arrays.asList(arguments)), _ -> new ArrayList<>())
+            hosts.computeIfAbsent(new Key(severity, rule, Arrays.asList(arguments)), _ -> new LinkedHashSet<>())
                     .add(host);
         }
     }
 
     /** All findings, errors first. */
-    List<Finding> all() {
+    public List<Finding> all() {
         var findings = new ArrayList<Finding>();
-        hosts.forEach((key, names) -> {
+        hosts.forEach((key, unique) -> {
+            List<String> names = List.copyOf(unique);
             var arguments = new ArrayList<Object>();
             arguments.add(some(names));
             arguments.addAll(key.arguments());

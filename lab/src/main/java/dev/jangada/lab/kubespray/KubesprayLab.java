@@ -1,6 +1,8 @@
 package dev.jangada.lab.kubespray;
 
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.Parts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,12 +28,9 @@ public record KubesprayLab(Path folder) {
      * @throws LabException if the checkout is not Kubespray, or a host does not start
      */
     public static KubesprayLab start(Path folder, Path checkout, boolean detached) {
-        if (!Files.isRegularFile(checkout.resolve("cluster.yml"))) {
-            throw new LabException(checkout + " is not a checkout of Kubespray: it has no cluster.yml");
-        }
         var lab = new KubesprayLab(folder);
         try {
-            new LabBuilder(lab, detached).start(checkout.toAbsolutePath().normalize());
+            new LabBuilder(lab, checkout.toAbsolutePath().normalize(), detached).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -45,6 +44,20 @@ public record KubesprayLab(Path folder) {
                 .map(line -> line.substring(host.length() + 1, line.indexOf(' ')))
                 .findFirst()
                 .orElseThrow(() -> new LabException("there is no host " + host + " in " + folder));
+    }
+
+    /** Runs a shell command on a host as root. */
+    public CommandResult run(String host, String command) {
+        return CommandResult.of(
+                List.of(
+                        Parts.path("ssh").toString(),
+                        "-F",
+                        sshConfiguration().toString(),
+                        "-o",
+                        "ConnectTimeout=10",
+                        host,
+                        command),
+                new byte[0]);
     }
 
     /** The Kubernetes versions that the mirror has, oldest first. */
@@ -77,7 +90,7 @@ public record KubesprayLab(Path folder) {
         return folder.resolve("variables.yml");
     }
 
-    /** The keys that the section {@code kubespray} of {@code jangada.yaml} needs: the checkout and the mirror. */
+    /** The keys that the section {@code kubespray} of {@code jangada.yaml} needs: the checkout, its Python packages and the mirror. */
     public Path settings() {
         return folder.resolve("settings.yaml");
     }

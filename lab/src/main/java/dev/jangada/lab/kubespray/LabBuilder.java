@@ -23,26 +23,30 @@ final class LabBuilder {
     private static final int MIRROR_NUMBER = 2;
 
     private final KubesprayLab lab;
+    private final Path checkout;
     private final boolean detached;
     private final Path hostImage;
     private final Path mirrorContent;
+    private final Path pythonPackages;
     private final HostNetwork network;
     private final String mirror;
 
-    LabBuilder(KubesprayLab lab, boolean detached) {
+    LabBuilder(KubesprayLab lab, Path checkout, boolean detached) {
+        this.checkout = checkout;
         this.lab = lab;
         this.detached = detached;
-        List<Path> built = run(Parts.root().resolve("lab/tools/kubespray/build").toString())
+        List<Path> built = run(Parts.root().resolve("lab/tools/kubespray/build").toString(), checkout.toString())
                 .lines()
                 .map(line -> Path.of(line.split(" ", 2)[1]))
                 .toList();
         this.hostImage = built.get(0);
         this.mirrorContent = built.get(1);
+        this.pythonPackages = built.get(2);
         this.network = HostNetwork.create(lab.folder(), detached);
         this.mirror = network.address(MIRROR_NUMBER);
     }
 
-    void start(Path checkout) throws IOException {
+    void start() throws IOException {
         Files.createDirectories(lab.privateKey().getParent());
         SshServer.newKey(lab.privateKey(), "ed25519", "");
         Authority authority = Authority.create("mirror-ca");
@@ -66,9 +70,10 @@ final class LabBuilder {
                 lab.folder().resolve("mirror-ca.crt"), authority.self().certificatePem());
         append(lab.settings(), """
                   directory: %s
+                  packages: %s
                   mirror: https://%s
                   mirrorCaFile: %s
-                """.formatted(checkout, mirror, caFile));
+                """.formatted(checkout, pythonPackages, mirror, caFile));
     }
 
     private void startMirror(Identity certificate) throws IOException {

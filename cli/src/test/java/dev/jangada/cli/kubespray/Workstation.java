@@ -1,0 +1,111 @@
+package dev.jangada.cli.kubespray;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.Main;
+import dev.jangada.lab.ChildJvm;
+import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.JavaCommand;
+import dev.jangada.lab.Parts;
+import dev.jangada.lab.kubespray.KubesprayLab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The administrator's machine: Jangada, kubectl, and the directory of one cluster on the hosts of a {@link KubesprayLab}. */
+final class Workstation {
+
+    static final String CLUSTER = "shop";
+
+    private static final Duration COMMAND_TIMEOUT = Duration.ofHours(2);
+
+    private final KubesprayLab lab;
+    private final Path directory;
+
+    Workstation(KubesprayLab lab) {
+        this.lab = lab;
+        this.directory = lab.home().resolve(CLUSTER);
+    }
+
+    /** A file in the cluster's directory. */
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    /** Creates the cluster's directory for one host, and adds what the lab's hosts need. */
+    void init(String host, String kubernetesVersion) throws IOException {
+        succeed(List.of(
+                "cluster",
+                "init",
+                directory.toString(),
+                "--hosts",
+                lab.address(host),
+                "--user",
+                KubesprayLab.USER,
+                "--set",
+                "kube_version=" + kubernetesVersion));
+        Files.writeString(
+                file("inventory/group_vars/all.yml"), Files.readString(lab.variables()), StandardOpenOption.APPEND);
+        replace("jangada.yaml", "\nkubespray:\n", "\nkubespray:\n" + Files.readString(lab.settings()));
+    }
+
+    /** Edits a file in the cluster's directory. */
+    void replace(String name, String text, String replacement) throws IOException {
+        String content = Files.readString(file(name));
+        assertThat(content).contains(text);
+        Files.writeString(file(name), content.replace(text, replacement));
+    }
+
+    /** Runs a command of Jangada that must succeed, and returns its standard output. */
+    String jangada(String... arguments) {
+        return succeed(withConfig(arguments));
+    }
+
+    /** Runs a command of Jangada that may fail. */
+    CommandResult tryJangada(String... arguments) {
+        return run(withConfig(arguments));
+    }
+
+    /** Runs kubectl with the kubeconfig that the manual names. */
+    CommandResult kubectl(String... arguments) {
+        var words = new ArrayList<>(List.of(Parts.path("kubectl").toString(), "--request-timeout=30s"));
+        words.add("--kubeconfig=" + file("inventory/artifacts/admin.conf"));
+        words.add("--cache-dir=" + lab.home().resolve(".kube"));
+        words.addAll(List.of(arguments));
+        return CommandResult.of(words, new byte[0]);
+    }
+
+    private List<String> withConfig(String... arguments) {
+        var words = new ArrayList<>(List.of(arguments));
+        words.addAll(List.of("--config", file("jangada.yaml").toString()));
+        return words;
+    }
+
+    private String succeed(List<String> words) {
+        CommandResult result = run(words);
+        assertThat(result.exit())
+                .as("exit code of %s:%n%s%s", words, result.stdout(), result.stderr())
+                .isZero();
+        return result.stdout();
+    }
+
+    private CommandResult run(List<String> words) {
+        JavaCommand command = JavaCommand.of(Main.class)
+                .withOptions("--enable-native-access=ALL-UNNAMED", "-XX:TieredStopAtLevel=1")
+                .withEnvironment("HOME", lab.home().toString())
+                .withEnvironment("LC_ALL", "C.UTF-8");
+        for (String kind : List.of("CONFIG", "DATA", "STATE", "CACHE")) {
+            command = command.withEnvironment("XDG_" + kind + "_HOME", "");
+        }
+        System.out.println("$ jangada " + String.join(" ", words));
+        try (ChildJvm child = command.start(words.toArray(String[]::new))) {
+            CommandResult result = child.awaitEnd(COMMAND_TIMEOUT);
+            System.out.print(result.stderr() + result.stdout());
+            return result;
+        }
+    }
+}
