@@ -303,7 +303,12 @@ class ServeCommandTest {
                 .filter(kind -> !kind.matches("(events|leases|flowschemas|endpoint).*"))
                 .collect(Collectors.joining(","));
         List<String> tables = both("kubectl get " + kinds + " -A -o wide");
-        assertThat(tables.getLast()).isEqualTo(tables.getFirst()).contains("exit 0");
+        String expected = tables.getFirst();
+        if (Parts.kubernetesMinor() < 35) {
+            // Jangada prints the columns of the newest version, in which ServiceAccounts have no SECRETS column.
+            expected = expected.replace("NAME SECRETS AGE", "NAME AGE").replaceAll("( serviceaccount/\\S+) 0 ", "$1 ");
+        }
+        assertThat(tables.getLast()).isEqualTo(expected).contains("exit 0");
     }
 
     /** They list once, and not again in the 20 minutes that they think have passed. */
