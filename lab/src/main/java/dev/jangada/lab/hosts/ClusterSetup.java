@@ -21,9 +21,13 @@ final class ClusterSetup {
 
     private ClusterSetup() {}
 
-    /** Waits for the API server and the nodes, and gives administrators their rights and masters their role. */
-    static void run(Api api, List<Node> nodes) {
+    /** Waits for the API server and the nodes, stores kubeadm's configuration, and gives administrators and masters their roles. */
+    static void run(Api api, List<Node> nodes, String clusterConfiguration) {
         awaitReady(api);
+        ObjectNode configuration = Json.object();
+        configuration.putObject("metadata").put("name", "kubeadm-config");
+        configuration.putObject("data").put("ClusterConfiguration", clusterConfiguration);
+        var _ = api.post("/api/v1/namespaces/kube-system/configmaps", configuration);
         ObjectNode binding = Json.object();
         binding.putObject("metadata").put("name", "kubeadm:cluster-admins");
         binding.putObject("roleRef")

@@ -16,7 +16,6 @@ final class ControlPlaneFiles {
 
     private static final String HOME = "/etc/kubernetes/";
     private static final String CERTIFICATES = HOME + "ssl/";
-    private static final String SERVER = "https://127.0.0.1:6443";
     private static final String SERVICES = "10.233.0.0/18";
     private static final String PODS = "10.233.64.0/18";
 
@@ -78,26 +77,32 @@ final class ControlPlaneFiles {
                   name: "%2$s"
                   criSocket: unix:///var/run/containerd/containerd.sock
                 ---
+                %3$s""".formatted(node.address(), node.name(), clusterConfiguration()));
+    }
+
+    /** kubeadm's ClusterConfiguration. */
+    String clusterConfiguration() {
+        return """
                 apiVersion: kubeadm.k8s.io/v1beta4
                 kind: ClusterConfiguration
                 clusterName: cluster.local
                 etcd:
-                %3$s
+                %s
                 networking:
                   dnsDomain: cluster.local
-                  serviceSubnet: "%4$s"
-                  podSubnet: "%5$s"
-                kubernetesVersion: %6$s
-                controlPlaneEndpoint: "%1$s:6443"
+                  serviceSubnet: "%s"
+                  podSubnet: "%s"
+                kubernetesVersion: %s
+                controlPlaneEndpoint: "%s:6443"
                 certificatesDir: /etc/kubernetes/ssl
                 imageRepository: registry.k8s.io
                 """.formatted(
-                        node.address(), node.name(), etcd.kubeadmConfiguration(), SERVICES, PODS, Versions.KUBERNETES));
+                        etcd.kubeadmConfiguration(), SERVICES, PODS, Versions.KUBERNETES, masters.getFirst().address());
     }
 
     private void certificates(FirstFiles files) {
         var names = new ArrayList<>(List.of("kubernetes", "kubernetes.default", "kubernetes.default.svc"));
-        names.addAll(List.of("kubernetes.default.svc.cluster.local", "10.233.0.1", "localhost", "127.0.0.1"));
+        names.addAll(List.of("kubernetes.default.svc.cluster.local", "10.233.0.1", "localhost", "127.0.0.1", "::1"));
         masters.forEach(master -> names.addAll(List.of(master.name(), master.address())));
         identity(files, "ca", authority.self());
         identity(files, "apiserver", authority.server("kube-apiserver", names.toArray(String[]::new)));
@@ -107,20 +112,20 @@ final class ControlPlaneFiles {
                 authority.client("kube-apiserver-kubelet-client", "kubeadm:cluster-admins"));
         identity(files, "front-proxy-ca", frontProxy.self());
         identity(files, "front-proxy-client", frontProxy.client("front-proxy-client"));
-        files.file(CERTIFICATES + "sa.key", 0600, Owner.ROOT, serviceAccounts.keyPem());
+        files.file(CERTIFICATES + "sa.key", 0600, Owner.ROOT, serviceAccounts.traditionalKeyPem());
         files.file(CERTIFICATES + "sa.pub", 0600, Owner.ROOT, serviceAccounts.publicKeyPem());
         if (encrypted) {
-            files.file(CERTIFICATES + "secrets_encryption.yaml", 0640, Owner.ROOT, encryptionConfiguration);
+            files.file(CERTIFICATES + "secrets_encryption.yaml", 0640, Owner.KUBE_CERT, encryptionConfiguration);
         }
     }
 
     private static void identity(FirstFiles files, String name, Identity identity) {
         files.file(CERTIFICATES + name + ".crt", 0644, Owner.ROOT, identity.certificatePem());
-        files.file(CERTIFICATES + name + ".key", 0600, Owner.ROOT, identity.keyPem());
+        files.file(CERTIFICATES + name + ".key", 0600, Owner.ROOT, identity.traditionalKeyPem());
     }
 
     private void kubeconfigs(Node node, FirstFiles files) {
-        String admin = adminKubeconfig(SERVER);
+        String admin = adminKubeconfig();
         files.file(HOME + "admin.conf", 0600, Owner.ROOT, admin);
         files.directory("/root/.kube", 0700, Owner.ROOT).file("/root/.kube/config", 0600, Owner.ROOT, admin);
         if (node.number() == 1) {
@@ -128,21 +133,20 @@ final class ControlPlaneFiles {
                     HOME + "super-admin.conf",
                     0600,
                     Owner.ROOT,
-                    kubeconfig("kubernetes-super-admin", "system:masters"));
+                    kubeconfig(node, "kubernetes-super-admin", "system:masters"));
         }
         for (String component : List.of("controller-manager", "scheduler")) {
-            files.file(HOME + component + ".conf", 0600, Owner.ROOT, kubeconfig("system:kube-" + component));
+            files.file(HOME + component + ".conf", 0600, Owner.ROOT, kubeconfig(node, "system:kube-" + component));
         }
     }
 
-    private String kubeconfig(String user, String... groups) {
-        return Kubeconfig.of(SERVER, authority, user, authority.client(user, groups));
+    private String kubeconfig(Node node, String user, String... groups) {
+        return Kubeconfig.of(node.apiServerUrl(), authority, user, authority.client(user, groups));
     }
 
-    /** The administrator's kubeconfig for an API server. */
-    String adminKubeconfig(String server) {
-        String user = "kubernetes-admin";
-        return Kubeconfig.of(server, authority, user, authority.client(user, "kubeadm:cluster-admins"));
+    /** The administrator's kubeconfig. On every host it names the first one, which is Kubespray's {@code controlPlaneEndpoint}. */
+    String adminKubeconfig() {
+        return kubeconfig(masters.getFirst(), "kubernetes-admin", "kubeadm:cluster-admins");
     }
 
     private void manifests(Node node, FirstFiles files) {
@@ -201,13 +205,17 @@ final class ControlPlaneFiles {
                 "--advertise-address=" + node.address(),
                 "--allow-privileged=true",
                 "--anonymous-auth=True",
+                "--apiserver-count=" + masters.size(),
                 "--authorization-mode=Node,RBAC",
                 "--bind-address=::",
                 "--client-ca-file=/etc/kubernetes/ssl/ca.crt",
                 "--default-not-ready-toleration-seconds=300",
                 "--default-unreachable-toleration-seconds=300",
                 "--enable-admission-plugins=NodeRestriction",
+                "--enable-aggregator-routing=False",
                 "--enable-bootstrap-token-auth=true",
+                "--endpoint-reconciler-type=lease",
+                "--etcd-compaction-interval=5m0s",
                 "--event-ttl=1h0m0s",
                 "--kubelet-client-certificate=/etc/kubernetes/ssl/apiserver-kubelet-client.crt",
                 "--kubelet-client-key=/etc/kubernetes/ssl/apiserver-kubelet-client.key",
@@ -215,6 +223,7 @@ final class ControlPlaneFiles {
                 "--profiling=False",
                 "--proxy-client-cert-file=/etc/kubernetes/ssl/front-proxy-client.crt",
                 "--proxy-client-key-file=/etc/kubernetes/ssl/front-proxy-client.key",
+                "--request-timeout=1m0s",
                 "--requestheader-allowed-names=front-proxy-client",
                 "--requestheader-client-ca-file=/etc/kubernetes/ssl/front-proxy-ca.crt",
                 "--requestheader-extra-headers-prefix=X-Remote-Extra-",
@@ -223,6 +232,7 @@ final class ControlPlaneFiles {
                 "--secure-port=6443",
                 "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
                 "--service-account-key-file=/etc/kubernetes/ssl/sa.pub",
+                "--service-account-lookup=True",
                 "--service-account-signing-key-file=/etc/kubernetes/ssl/sa.key",
                 "--service-cluster-ip-range=" + SERVICES,
                 "--service-node-port-range=30000-32767",
@@ -237,7 +247,7 @@ final class ControlPlaneFiles {
                 "kube-apiserver",
                 ContainerStore.image("kube-apiserver"),
                 flags,
-                Map.of("etcd-certs-0", etcd.certificates(), "k8s-certs", "/etc/kubernetes/ssl"),
+                Map.of("etcd-certs-0", etcd.certificates(), "k8s-certs", "/etc/kubernetes/ssl", "usr-local-share-ca-certificates", ExternalEtcd.TRUSTED_CAS),
                 new Probe("HTTPS", node.address(), "/livez", 6443));
     }
 

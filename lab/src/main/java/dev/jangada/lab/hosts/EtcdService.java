@@ -52,7 +52,7 @@ enum EtcdService {
     /** Writes its environment, {@code /etc/etcd.env} or {@code /etc/etcd-events.env}, and makes its data directory. */
     void writeEnvironment(Node node, List<Node> members, FirstFiles files) {
         files.file("/etc/" + service + ".env", 0640, Owner.ROOT, environment(node, members));
-        files.directory("/var/lib/" + service, 0700, Owner.ETCD);
+        files.directory("/var/lib/" + service, 0700, Owner.ROOT);
     }
 
     String unitFile() {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 final class ExternalEtcd {
 
     static final String CERTIFICATES = "/etc/ssl/etcd/ssl/";
+    static final String TRUSTED_CAS = "/usr/local/share/ca-certificates";
     private static final String TOOLS = "/usr/local/bin/";
 
     private final List<Node> members;
@@ -29,7 +30,7 @@ final class ExternalEtcd {
         this.members = members;
         this.layout = layout;
         this.events = events;
-        var names = new ArrayList<>(List.of("localhost", "127.0.0.1", "etcd.kube-system.svc.cluster.local"));
+        var names = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1", "etcd.kube-system.svc.cluster.local"));
         names.addAll(List.of("etcd.kube-system.svc", "etcd.kube-system", "etcd"));
         members.forEach(member -> names.addAll(List.of(member.name(), member.address())));
         String[] hosts = names.toArray(String[]::new);
@@ -50,11 +51,15 @@ final class ExternalEtcd {
     }
 
     void write(Node node, FirstFiles files) {
-        files.directory("/etc/ssl/etcd", 0755, Owner.ROOT).directory(CERTIFICATES, 0700, Owner.ETCD_FILES);
+        files.directory("/etc/ssl/etcd", 0700, Owner.ETCD_FILES).directory(CERTIFICATES, 0700, Owner.ETCD_FILES);
+        // openssl creates the files on the first host, and Ansible copies them to the others.
+        boolean first = node.equals(members.getFirst());
+        Owner owner = first ? Owner.ROOT : Owner.ETCD_FILES;
         identities.forEach((name, identity) -> {
-            files.file(CERTIFICATES + name + ".pem", 0640, Owner.ETCD_FILES, identity.certificatePem());
-            files.file(CERTIFICATES + name + "-key.pem", 0640, Owner.ETCD_FILES, identity.keyPem());
+            files.file(CERTIFICATES + name + ".pem", first ? 0644 : 0640, owner, identity.certificatePem());
+            files.file(CERTIFICATES + name + "-key.pem", first ? 0600 : 0640, owner, identity.keyPem());
         });
+        files.file(TRUSTED_CAS + "/etcd-ca.crt", 0640, Owner.ROOT, authority.self().certificatePem());
         EtcdService.MAIN.writeEnvironment(node, members, files);
         if (events) {
             EtcdService.EVENTS.writeEnvironment(node, members, files);
@@ -63,7 +68,11 @@ final class ExternalEtcd {
         files.file(TOOLS + "etcdctl.sh", 0755, Owner.ROOT, """
                 #!/bin/bash
                 # Ansible managed
-                etcdctl --cacert %1$sca.pem --cert %1$sadmin-%2$s.pem --key %1$sadmin-%2$s-key.pem "$@"
+                
+                etcdctl \\
+                  --cacert %1$sca.pem \\
+                  --cert %1$sadmin-%2$s.pem \\
+                  --key %1$sadmin-%2$s-key.pem "$@"
                 """.formatted(CERTIFICATES, node.name()));
         if (layout == Layout.DOCKER) {
             docker(node, files);

@@ -11,10 +11,10 @@ final class FirstFiles {
     /** A user and a group by their numbers; {@code lab/tools/systemd-host/finish} makes those that Debian does not have. */
     enum Owner {
         ROOT(0, 0),
-        /** {@code etcd:etcd}. */
-        ETCD(990, 990),
         /** {@code etcd:root}. */
         ETCD_FILES(990, 0),
+        /** {@code root:kube-cert}. */
+        KUBE_CERT(0, 992),
         /** {@code kube:kube-cert}. */
         KUBE(991, 992);
 

@@ -6,6 +6,14 @@ import dev.jangada.lab.pki.Identity;
 /** The files that Kubespray 2.31 leaves on hosts, written by the lab itself so that a cluster is up in seconds. */
 final class KubesprayImitation implements Installation {
 
+    /** Kubespray marks the cluster as existing, and saves a snapshot before the restart that follows: one without any Kubernetes object. */
+    private static final String AFTER_ETCD_STARTED = """
+            sed -Ei 's/^(ETCD_INITIAL_CLUSTER_STATE)=new$/\\1=existing/' /etc/etcd.env
+            backup=/var/backups/etcd-$(date +%F_%T)
+            mkdir -m 600 "$backup"
+            etcdctl.sh snapshot save "$backup/snapshot.db"
+            """;
+
     private final HostLauncher launcher;
     private final HostClusterOptions options;
     private final ExternalEtcd etcd;
@@ -17,11 +25,7 @@ final class KubesprayImitation implements Installation {
         this.options = options;
         this.etcd = new ExternalEtcd(launcher.masters(), options.layout, options.eventsEtcd);
         this.controlPlane = new ControlPlaneFiles(launcher.masters(), etcd, options.encryptedSecrets);
-        this.nodeFiles = new NodeFiles(authority(), firstApiServer());
-    }
-
-    private String firstApiServer() {
-        return launcher.masters().getFirst().apiServerUrl();
+        this.nodeFiles = new NodeFiles(authority(), launcher.masters().getFirst().apiServerUrl());
     }
 
     @Override
@@ -46,7 +50,7 @@ final class KubesprayImitation implements Installation {
 
     @Override
     public String adminKubeconfig() {
-        return controlPlane.adminKubeconfig(firstApiServer());
+        return controlPlane.adminKubeconfig();
     }
 
     @Override
@@ -70,16 +74,10 @@ final class KubesprayImitation implements Installation {
     @Override
     public void finish(HostCluster cluster) {
         if (options.etcd) {
-            // Kubespray makes the same change once the cluster exists.
-            String edit = "s/^(ETCD_INITIAL_CLUSTER_STATE)=new$/\\1=existing/";
-            Concurrently.map(
-                    launcher.masters(),
-                    node -> cluster.host(node.name())
-                            .run("sed", "-Ei", edit, "/etc/etcd.env")
-                            .orFail());
+            Concurrently.map(launcher.masters(), node -> cluster.host(node.name()).shell(AFTER_ETCD_STARTED));
         }
         if (options.runsKubernetes()) {
-            ClusterSetup.run(cluster.api(), launcher.nodes());
+            ClusterSetup.run(cluster.api(), launcher.nodes(), controlPlane.clusterConfiguration());
         }
     }
 }

@@ -43,10 +43,17 @@ final class NodeFiles {
         Identity identity = authority.client("system:node:" + node.name(), "system:nodes");
         String dated = "kubelet-client-2026-01-01-00-00-00.pem";
         files.directory("/var/lib/kubelet", 0750, Owner.ROOT)
-                .directory("/var/lib/kubelet/pki", 0700, Owner.ROOT)
+                .directory("/var/lib/kubelet/pki", 0755, Owner.ROOT)
                 .file("/var/lib/kubelet/pki/" + dated, 0600, Owner.ROOT, identity.certificatePem() + identity.keyPem())
                 .link(CERTIFICATE, "/var/lib/kubelet/pki/" + dated);
-        String server = node.master() ? "https://127.0.0.1:6443" : workersServer;
+        // kubeadm writes these. kubelet does not read them here, but Kubespray takes the first as the sign that the node has joined.
+        files.file("/var/lib/kubelet/config.yaml", 0644, Owner.ROOT, """
+                apiVersion: kubelet.config.k8s.io/v1beta1
+                kind: KubeletConfiguration
+                staticPodPath: /etc/kubernetes/manifests
+                """);
+        files.file("/var/lib/kubelet/kubeadm-flags.env", 0644, Owner.ROOT, "KUBELET_KUBEADM_ARGS=\"\"\n");
+        String server = node.master() ? node.apiServerUrl() : workersServer;
         files.file(
                 "/etc/kubernetes/kubelet.conf",
                 0600,

@@ -31,6 +31,19 @@ class HostClusterTest {
                 .contains("ansible_host: " + cluster.host("node3").address());
     }
 
+    /** Source: hosts that Kubespray 2.31.0 installed. */
+    @Test
+    void kubeconfigsAndBackupsAreAsKubesprayLeavesThem(@SharedHosts(masters = 3) HostCluster cluster) {
+        SystemdHost second = cluster.host("node2");
+
+        assertThat(second.read("/etc/kubernetes/admin.conf"))
+                .contains("server: https://" + cluster.host("node1").address() + ":6443");
+        assertThat(second.read("/etc/kubernetes/kubelet.conf"))
+                .contains("server: https://" + second.address() + ":6443");
+        assertThat(second.shell("etcdutl snapshot status /var/backups/etcd-*/snapshot.db"))
+                .isNotBlank();
+    }
+
     @Test
     void etcdGoesOnWithoutAHostAndTakesItBack(@SharedHosts(masters = 3) HostCluster cluster) {
         SystemdHost leader = cluster.leader();
