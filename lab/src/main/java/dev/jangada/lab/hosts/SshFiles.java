@@ -63,7 +63,7 @@ final class SshFiles {
                 // Hosts without an address of their own have this unit masked.
                 .link("/etc/systemd/system/ssh.service", "/lib/systemd/system/ssh.service")
                 .file("/etc/hostname", 0644, Owner.ROOT, node.name() + "\n")
-                .file("/etc/resolv.conf", 0644, Owner.ROOT, "nameserver 127.0.0.1\n")
+                .file("/etc/resolv.conf", 0644, Owner.ROOT, "nameserver " + node.address() + "\n")
                 .file("/etc/hosts", 0644, Owner.ROOT, hosts());
     }
 
