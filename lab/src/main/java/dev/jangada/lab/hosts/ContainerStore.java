@@ -17,7 +17,7 @@ final class ContainerStore {
 
     /** The image of a program of the control plane. */
     static String image(String program) {
-        String tag = program.equals("etcd") ? Versions.ETCD.substring(1) + "-0" : Versions.KUBERNETES;
+        String tag = program.equals("etcd") ? Versions.ETCD.substring(1) + "-0" : Parts.kubernetesVersion();
         return "registry.k8s.io/" + program + ":" + tag;
     }
 

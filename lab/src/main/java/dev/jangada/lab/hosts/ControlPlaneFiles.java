@@ -1,5 +1,6 @@
 package dev.jangada.lab.hosts;
 
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.hosts.FirstFiles.Owner;
 import dev.jangada.lab.hosts.StaticPod.Probe;
 import dev.jangada.lab.pki.Authority;
@@ -77,7 +78,8 @@ final class ControlPlaneFiles {
                   name: "%2$s"
                   criSocket: unix:///var/run/containerd/containerd.sock
                 ---
-                %3$s""".formatted(node.address(), node.name(), clusterConfiguration()));
+                %3$s""".formatted(
+                        node.address(), node.name(), clusterConfiguration()));
     }
 
     /** kubeadm's ClusterConfiguration. */
@@ -97,7 +99,11 @@ final class ControlPlaneFiles {
                 certificatesDir: /etc/kubernetes/ssl
                 imageRepository: registry.k8s.io
                 """.formatted(
-                        etcd.kubeadmConfiguration(), SERVICES, PODS, Versions.KUBERNETES, masters.getFirst().address());
+                        etcd.kubeadmConfiguration(),
+                        SERVICES,
+                        PODS,
+                        Parts.kubernetesVersion(),
+                        masters.getFirst().address());
     }
 
     private void certificates(FirstFiles files) {
@@ -247,7 +253,13 @@ final class ControlPlaneFiles {
                 "kube-apiserver",
                 ContainerStore.image("kube-apiserver"),
                 flags,
-                Map.of("etcd-certs-0", etcd.certificates(), "k8s-certs", "/etc/kubernetes/ssl", "usr-local-share-ca-certificates", ExternalEtcd.TRUSTED_CAS),
+                Map.of(
+                        "etcd-certs-0",
+                        etcd.certificates(),
+                        "k8s-certs",
+                        "/etc/kubernetes/ssl",
+                        "usr-local-share-ca-certificates",
+                        ExternalEtcd.TRUSTED_CAS),
                 new Probe("HTTPS", node.address(), "/livez", 6443));
     }
 

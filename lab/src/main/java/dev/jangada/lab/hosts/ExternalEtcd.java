@@ -59,7 +59,8 @@ final class ExternalEtcd {
             files.file(CERTIFICATES + name + ".pem", first ? 0644 : 0640, owner, identity.certificatePem());
             files.file(CERTIFICATES + name + "-key.pem", first ? 0600 : 0640, owner, identity.keyPem());
         });
-        files.file(TRUSTED_CAS + "/etcd-ca.crt", 0640, Owner.ROOT, authority.self().certificatePem());
+        files.file(
+                TRUSTED_CAS + "/etcd-ca.crt", 0640, Owner.ROOT, authority.self().certificatePem());
         EtcdService.MAIN.writeEnvironment(node, members, files);
         if (events) {
             EtcdService.EVENTS.writeEnvironment(node, members, files);
@@ -68,7 +69,7 @@ final class ExternalEtcd {
         files.file(TOOLS + "etcdctl.sh", 0755, Owner.ROOT, """
                 #!/bin/bash
                 # Ansible managed
-                
+
                 etcdctl \\
                   --cacert %1$sca.pem \\
                   --cert %1$sadmin-%2$s.pem \\

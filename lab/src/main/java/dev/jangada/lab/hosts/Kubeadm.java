@@ -2,6 +2,7 @@ package dev.jangada.lab.hosts;
 
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.FirstFiles.Owner;
 import java.security.SecureRandom;
@@ -111,7 +112,7 @@ final class Kubeadm {
 
     private String initConfiguration(Node node) {
         return Programs.resource("kubeadm-init.yaml")
-                .replace("${kubernetes}", Versions.KUBERNETES)
+                .replace("${kubernetes}", Parts.kubernetesVersion())
                 .replace("${etcd}", Versions.ETCD.substring(1))
                 .transform(template -> fill(template, node));
     }

@@ -25,7 +25,8 @@ final class KubesprayImitation implements Installation {
         this.options = options;
         this.etcd = new ExternalEtcd(launcher.masters(), options.layout, options.eventsEtcd);
         this.controlPlane = new ControlPlaneFiles(launcher.masters(), etcd, options.encryptedSecrets);
-        this.nodeFiles = new NodeFiles(authority(), launcher.masters().getFirst().apiServerUrl());
+        this.nodeFiles =
+                new NodeFiles(authority(), launcher.masters().getFirst().apiServerUrl());
     }
 
     @Override
@@ -74,7 +75,8 @@ final class KubesprayImitation implements Installation {
     @Override
     public void finish(HostCluster cluster) {
         if (options.etcd) {
-            Concurrently.map(launcher.masters(), node -> cluster.host(node.name()).shell(AFTER_ETCD_STARTED));
+            Concurrently.map(
+                    launcher.masters(), node -> cluster.host(node.name()).shell(AFTER_ETCD_STARTED));
         }
         if (options.runsKubernetes()) {
             ClusterSetup.run(cluster.api(), launcher.nodes(), controlPlane.clusterConfiguration());

@@ -46,7 +46,8 @@ final class NodeFiles {
                 .directory("/var/lib/kubelet/pki", 0755, Owner.ROOT)
                 .file("/var/lib/kubelet/pki/" + dated, 0600, Owner.ROOT, identity.certificatePem() + identity.keyPem())
                 .link(CERTIFICATE, "/var/lib/kubelet/pki/" + dated);
-        // kubeadm writes these. kubelet does not read them here, but Kubespray takes the first as the sign that the node has joined.
+        // kubeadm writes these. kubelet does not read them here, but Kubespray takes the first as the sign that the
+        // node has joined.
         files.file("/var/lib/kubelet/config.yaml", 0644, Owner.ROOT, """
                 apiVersion: kubelet.config.k8s.io/v1beta1
                 kind: KubeletConfiguration

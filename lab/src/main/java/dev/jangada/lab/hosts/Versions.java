@@ -11,9 +11,6 @@ import java.util.List;
 /** The versions of what {@code lab/parts} builds, as {@code lab/tools} pins them. */
 final class Versions {
 
-    /** For example {@code v1.34.3}. */
-    static final String KUBERNETES = Parts.kubernetesVersion();
-
     /** For example {@code v3.6.16}. */
     static final String ETCD = pinned("etcd", "go.etcd.io/etcd/server/v3");
 

@@ -211,7 +211,8 @@ public final class Authority {
     private static List<GeneralName> names(String... hosts) {
         var names = new ArrayList<GeneralName>();
         for (String host : hosts) {
-            names.add(new GeneralName(host.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, host));
+            names.add(
+                    new GeneralName(host.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, host));
         }
         return names;
     }
