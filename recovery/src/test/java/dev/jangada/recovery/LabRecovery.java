@@ -22,6 +22,7 @@ import dev.jangada.recovery.step.Recoveries;
 import dev.jangada.recovery.step.Recovery;
 import dev.jangada.recovery.step.RecoveryListener;
 import dev.jangada.recovery.survey.Survey;
+import dev.jangada.recovery.survey.SurveyListener;
 import dev.jangada.settings.TrustedWriters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +146,8 @@ final class LabRecovery implements AutoCloseable {
                             "etcd:" + snapshot,
                             revision,
                             revision,
-                            file.bolt().bytes().byteSize())),
+                            file.bolt().bytes().byteSize(),
+                            Optional.empty())),
                     Set.of(),
                     Optional.empty());
         }
@@ -157,7 +159,11 @@ final class LabRecovery implements AutoCloseable {
     }
 
     RecoveryPlan plan(JournalFolder of, Choices choices) {
-        return Planner.plan(Survey.of(hosts, folder).with(hosts, pki), choices, of.id(), NewCluster.newToken());
+        return Planner.plan(
+                Survey.of(hosts, folder, SurveyListener.NONE).with(hosts, pki),
+                choices,
+                of.id(),
+                NewCluster.newToken());
     }
 
     /** The folder of a new recovery. */

@@ -2,10 +2,13 @@ package dev.jangada.cli.recover;
 
 import dev.jangada.backup.etcd.WorkFolder;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.etcd.storage.restore.NewCluster;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.RecoveryHosts;
@@ -20,6 +23,8 @@ import dev.jangada.recovery.survey.LocalSpace;
 import dev.jangada.recovery.survey.Survey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +39,9 @@ import picocli.CommandLine.Option;
 final class PlanOptions {
 
     private static final String HOST = "host:";
+
+    /** A smaller database is verified too quickly for a progress message. */
+    private static final long MIN_ANNOUNCED_BYTES = 20L << 20;
 
     @Option(names = "--from", paramLabel = "SOURCE", descriptionKey = "recover.from")
     @Nullable
@@ -76,9 +84,19 @@ final class PlanOptions {
             requireKnown(host.get(), names);
         } else if (data != null) {
             source = Optional.of(sources(jangada).find(data));
+            noteAge(jangada.terminal(), source.get());
         }
         ClusterPki pki = source.isPresent() ? sources(jangada).pki(source.get().name()) : ClusterPki.NONE;
         return plan(jangada, hosts, id, new Choices(host, source, new HashSet<>(gone), Optional.empty()), pki);
+    }
+
+    private static void noteAge(Terminal terminal, ChosenSource source) {
+        source.taken()
+                .ifPresent(time -> terminal.note(
+                        RecoverMessage.BACKUP_TAKEN,
+                        source.label(),
+                        TimeFormat.text(time),
+                        TimeFormat.ago(terminal, Duration.between(time, Instant.now()))));
     }
 
     private static List<String> names(RecoveryHosts hosts) {
@@ -107,7 +125,13 @@ final class PlanOptions {
     private static RecoveryPlan plan(Jangada jangada, RecoveryHosts hosts, String id, Choices choices, ClusterPki pki) {
         Path work = existing(WorkFolder.defaultFolder(jangada.terminal().environment()));
         LocalSpace here = LocalSpace.of(existing(jangada.stateFolder()));
-        return Planner.plan(Survey.of(hosts, work).with(here).with(hosts, pki), choices, id, NewCluster.newToken());
+        Terminal terminal = jangada.terminal();
+        Survey survey = Survey.of(hosts, work, (host, bytes) -> {
+            if (bytes >= MIN_ANNOUNCED_BYTES && !jangada.globals().quiet()) {
+                terminal.note(RecoverMessage.VERIFYING, host, ByteSize.in(terminal.locale(), bytes));
+            }
+        });
+        return Planner.plan(survey.with(here).with(hosts, pki), choices, id, NewCluster.newToken());
     }
 
     private static Path existing(Path folder) {

@@ -2,48 +2,70 @@ package dev.jangada.cli.recover;
 
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.recovery.plan.PlannedStep;
+import dev.jangada.recovery.plan.RecoveryCase;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.source.ChosenSource;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A plan as text, for a person who decides whether to execute it. */
 record PlanText(Terminal terminal, RecoveryPlan plan) {
 
+    /** Prints the plan. With obstacles it prints those first and no steps, which would read as if they could run. */
     void print() {
-        say(
-                switch (plan.type()) {
-                    case HEALTHY -> RecoverMessage.CASE_HEALTHY;
-                    case MEMBER_LOST -> RecoverMessage.CASE_MEMBER_LOST;
-                    case QUORUM_LOST -> RecoverMessage.CASE_QUORUM_LOST;
-                    case ALL_LOST -> RecoverMessage.CASE_ALL_LOST;
-                    case WRONG_DATA -> RecoverMessage.CASE_WRONG_DATA;
-                });
-        plan.source().or(plan::survivor).ifPresent(data -> say(RecoverMessage.DATA_OF, data));
+        say(headline());
+        notes("! ", Colour.RED, plan.obstacles());
+        if (plan.isExecutable()) {
+            printSteps();
+        }
+        notes("* ", Colour.YELLOW, plan.warnings());
+        terminal.out().flush();
+    }
+
+    private RecoverMessage headline() {
+        return switch (plan.type()) {
+            case HEALTHY -> plan.obstacles().isEmpty() ? RecoverMessage.CASE_HEALTHY : RecoverMessage.CASE_OTHER_CAUSE;
+            case MEMBER_LOST -> RecoverMessage.CASE_MEMBER_LOST;
+            case QUORUM_LOST -> RecoverMessage.CASE_QUORUM_LOST;
+            case ALL_LOST -> RecoverMessage.CASE_ALL_LOST;
+            case WRONG_DATA -> RecoverMessage.CASE_WRONG_DATA;
+            case UNKNOWN -> RecoverMessage.CASE_UNKNOWN;
+        };
+    }
+
+    private void printSteps() {
+        source().or(plan::survivor).ifPresent(data -> say(RecoverMessage.DATA_OF, data));
         if (plan.source().isPresent()) {
             plan.survivor().ifPresent(host -> say(RecoverMessage.DATA_KEPT, host));
         }
-        if (!plan.steps().isEmpty()) {
-            terminal.out().println();
-            int number = 1;
-            for (PlannedStep step : plan.steps()) {
-                terminal.out().println("%3d  %s".formatted(number++, Terminal.printable(step(step))));
-            }
-            terminal.out().println();
-            if (plan.isNewCluster()) {
-                say(RecoverMessage.OUTAGE, plan.outage().toSeconds());
-            } else {
-                say(RecoverMessage.NO_OUTAGE);
-            }
+        terminal.out().println();
+        int number = 1;
+        for (PlannedStep step : plan.steps()) {
+            terminal.out().println("%3d  %s".formatted(number++, Terminal.printable(step(step))));
         }
-        plan.warnings()
-                .forEach(warning -> terminal.out()
-                        .println(Colour.YELLOW.of(terminal, "* " + Terminal.printable(warning.in(terminal.locale())))));
-        plan.obstacles()
-                .forEach(obstacle -> terminal.out()
-                        .println(Colour.RED.of(terminal, "! " + Terminal.printable(obstacle.in(terminal.locale())))));
-        terminal.out().flush();
+        terminal.out().println();
+        if (plan.isNewCluster()) {
+            say(
+                    plan.type() == RecoveryCase.WRONG_DATA ? RecoverMessage.OUTAGE : RecoverMessage.DURATION,
+                    plan.outage().toSeconds());
+        } else {
+            say(RecoverMessage.NO_OUTAGE);
+        }
+    }
+
+    private Optional<String> source() {
+        return plan.source().map(ChosenSource::label);
+    }
+
+    private void notes(String mark, Colour colour, List<LocalizedMessage> notes) {
+        for (LocalizedMessage note : notes) {
+            terminal.out().println(colour.of(terminal, mark + Terminal.printable(note.in(terminal.locale()))));
+        }
     }
 
     private void say(Message message, @Nullable Object... arguments) {
@@ -53,7 +75,7 @@ record PlanText(Terminal terminal, RecoveryPlan plan) {
     /** What a step does on its hosts. */
     String step(PlannedStep step) {
         // A backup is copied from no host.
-        String hosts = step.hosts().isEmpty() ? plan.source().orElse("") : String.join(", ", step.hosts());
+        String hosts = step.hosts().isEmpty() ? source().orElse("") : String.join(", ", step.hosts());
         return terminal.text(message(step.type()), hosts, plan.oldData());
     }
 

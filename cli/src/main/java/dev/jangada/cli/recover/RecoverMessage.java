@@ -12,6 +12,16 @@ enum RecoverMessage implements Message {
     UNKNOWN_HOST,
     /** The case. */
     CASE_HEALTHY,
+    /** etcd is healthy, and something else is wrong. */
+    CASE_OTHER_CAUSE,
+    /** The state of etcd could not be determined. */
+    CASE_UNKNOWN,
+    /** How long a recovery takes while the API is down already: seconds. */
+    DURATION,
+    /** The data of a member is being verified: host, size. */
+    VERIFYING,
+    /** When a backup was taken: backup, time, age. */
+    BACKUP_TAKEN,
     /** The case. */
     CASE_MEMBER_LOST,
     /** The case. */

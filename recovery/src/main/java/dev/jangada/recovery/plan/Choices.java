@@ -22,4 +22,14 @@ public record Choices(
     public Choices {
         gone = Set.copyOf(gone);
     }
+
+    /** Whether the user has named the data that the whole cluster gets. */
+    boolean namesData() {
+        return host.isPresent() || source.isPresent();
+    }
+
+    /** Whether the user has decided that the data of a host is replaced, whatever it holds. */
+    boolean allowsReplacing(String name) {
+        return namesData() || joining.filter(name::equals).isPresent();
+    }
 }

@@ -22,7 +22,7 @@ public enum PlanMessage implements Message {
     MAJORITY_UP,
     /** A host cannot join, because no other member is up: host. */
     NO_OTHERS,
-    /** A majority has its data and only has to be started: hosts, one of them. */
+    /** A majority has its data and only has to be started: hosts, one of them, how to start them. */
     MAJORITY_HAS_DATA,
     /** No host has data. */
     NO_DATA,
@@ -32,9 +32,87 @@ public enum PlanMessage implements Message {
     NO_SPACE,
     /** The disk of this machine is too full: folder, free and needed megabytes. */
     NO_SPACE_HERE,
-    /** A log is damaged, so the host's data does not count: host, reason. */
-    DAMAGED_LOG,
-    /** A member has newer data than the source: source, number of revisions. */
+    /** How to start stopped members: hosts, service. */
+    START_SERVICE,
+    /** Stopped members exit with an error: hosts. */
+    FIX_EXIT_REASON,
+    /** The members run, but have no leader. */
+    CHECK_PEER_NETWORK,
+    /** Every etcd host is declared gone. */
+    ALL_GONE,
+    /** A host has old copies of etcd: host, paths. */
+    LOCAL_BACKUPS,
+    /** A running member could not be asked: host, reason. */
+    CANNOT_ASK,
+    /** The data of a host failed the verification: host, reason. */
+    DAMAGED_DATA,
+    /** The data of a host could not be verified: host, reason. */
+    UNCHECKED_DATA,
+    /** A host has a cluster that was started on an empty etcd: host, description. */
+    EMPTY_CLUSTER,
+    /** The running cluster is too small to be trusted: its hosts, description, the other hosts, one of them. */
+    MINORITY_CLUSTER,
+    /** Data of another Kubernetes cluster would be replaced: host, description, the replacing host, description, way forward. */
+    OTHER_CLUSTER,
+    /** Data of another etcd cluster would be replaced; arguments as for {@link #OTHER_CLUSTER}. */
+    OTHER_HISTORY,
+    /** Newer data would be replaced; arguments as for {@link #OTHER_CLUSTER}. */
+    NEWER_DATA,
+    /** Data of unknown age would be replaced; arguments as for {@link #OTHER_CLUSTER}. */
+    NOT_COMPARED,
+    /** The only way forward: host whose data is kept, command. */
+    CONFIRM_CHOICE,
+    /** Two ways forward: host whose data is kept, command, the other host. */
+    CHOOSE_EITHER,
+    /** The user has chosen other data: host. */
+    SET_ASIDE_AS_CHOSEN,
+    /** Describes data: creation time of the cluster, revision, log index. */
+    CREATED_AND_REVISION,
+    /** Describes data without a Kubernetes cluster: revision, log index. */
+    REVISION_AND_INDEX,
+    /** Describes data of which only the log can be read: log index. */
+    INDEX_ONLY,
+    /** Describes data of which nothing can be read. */
+    UNREADABLE,
+    /** The named source replaces another cluster: source, hosts, description. */
+    SOURCE_OF_OTHER_CLUSTER,
+    /** The latest backup is of another cluster than an older one on the hosts: source, hosts, description. */
+    LATEST_OF_OTHER_CLUSTER,
+    /** The backup is of another cluster than the ones before it: reason with the way forward. */
+    DOUBTFUL_BACKUP,
+    /** A learner or a member that never started is removed: ID, peer URLs. */
+    LEFTOVER_MEMBER,
+    /** The member of a host that is gone is removed: host, peer URLs. */
+    GONE_MEMBER,
+    /** A member belongs to no known host: name, peer URLs. */
+    UNLISTED_MEMBER,
+    /** Several files define one static Pod: host, Pod, files, the file that wins. */
+    DUPLICATE_MANIFEST,
+    /** etcd runs with another setting than its files have: host, flag, running value, configured value. */
+    CHANGED_SETTING,
+    /** etcd is configured with an address that its host lacks: host, addresses. */
+    MISSING_ADDRESS,
+    /** The disk with the data directory is not mounted: host, mount point. */
+    NOT_MOUNTED,
+    /** etcd has exited: host, log line. */
+    ETCD_EXITS,
+    /** A healthy member has no files: host. */
+    FILES_DELETED,
+    /** A control plane component has exited: host, Pod, log line. */
+    COMPONENT_EXITS,
+    /** A control plane component was not started: host, Pod. */
+    COMPONENT_DOWN,
+    /** etcd has reached its quota. */
+    NOSPACE_ALARM,
+    /** The members of etcd have different data. */
+    CORRUPT_ALARM,
+    /** The etcd for events has no quorum: hosts. */
+    EVENTS_LOST,
+    /** Some members of the etcd for events are down: hosts. */
+    EVENTS_MEMBER_DOWN,
+    /** The client certificate of kubelet has expired: host, files. */
+    KUBELET_EXPIRED,
+    /** A member has newer data than the source: source, number of revisions, host. */
     OLDER_DATA,
     /** Certificates of a host have expired: host, files. */
     EXPIRED,

@@ -8,10 +8,12 @@ public enum RecoveryCase {
     MEMBER_LOST("member-lost"),
     /** No majority is up, but there is data on a host. */
     QUORUM_LOST("quorum-lost"),
-    /** No host has data. */
+    /** No host has usable data. */
     ALL_LOST("all-lost"),
     /** A majority is up, and the user wants other data. */
-    WRONG_DATA("wrong-data");
+    WRONG_DATA("wrong-data"),
+    /** Hosts or members could not be asked, and may have a quorum or data. */
+    UNKNOWN("unknown");
 
     private final String code;
 

@@ -1,5 +1,9 @@
 package dev.jangada.recovery.source;
 
+import dev.jangada.problem.Problem;
+import java.time.Instant;
+import java.util.Optional;
+
 /**
  * A source that a user has chosen, as it was found.
  *
@@ -7,5 +11,33 @@ package dev.jangada.recovery.source;
  * @param revision the revision that is restored
  * @param newestRevision the highest revision that is known of the cluster's backups; at least {@code revision}
  * @param size the size of the database in bytes
+ * @param clusterUid the UID of its kube-system namespace, if known
+ * @param taken when it was taken, if it is a backup
+ * @param isLatest whether the user asked for the latest backup instead of naming this one
+ * @param doubt why it may be a backup of the wrong cluster
  */
-public record ChosenSource(String name, long revision, long newestRevision, long size) {}
+public record ChosenSource(
+        String name,
+        long revision,
+        long newestRevision,
+        long size,
+        Optional<String> clusterUid,
+        Optional<Instant> taken,
+        boolean isLatest,
+        Optional<Problem> doubt) {
+
+    /** A file. */
+    public ChosenSource(String name, long revision, long newestRevision, long size, Optional<String> clusterUid) {
+        this(name, revision, newestRevision, size, clusterUid, Optional.empty(), false, Optional.empty());
+    }
+
+    /** Its name for people. */
+    public String label() {
+        return label(name);
+    }
+
+    /** The name of a source for people: a backup by its short ID, as "jangada backup list" shows it. */
+    public static String label(String name) {
+        return name.replaceFirst("^(backup:\\p{XDigit}{8})\\p{XDigit}{56}", "$1");
+    }
+}

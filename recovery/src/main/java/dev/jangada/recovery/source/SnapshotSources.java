@@ -11,6 +11,7 @@ import dev.jangada.etcd.storage.EtcdFile;
 import dev.jangada.etcd.storage.OpenOptions;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.hosts.restore.SavedFiles;
+import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
@@ -20,6 +21,7 @@ import dev.jangada.sources.SourceName;
 import dev.jangada.sources.access.BackupFinder;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -54,7 +56,13 @@ public record SnapshotSources(Supplier<Repository> repository, BackupFinder find
                             text,
                             file.revision().orElse(newest),
                             newest,
-                            opened.bolt().bytes().byteSize());
+                            opened.bolt().bytes().byteSize(),
+                            opened.mvcc()
+                                    .get(
+                                            ClusterIdentity.KEY.getBytes(StandardCharsets.US_ASCII),
+                                            opened.mvcc().currentRevision())
+                                    .flatMap(stored -> ClusterIdentity.of(stored.valueBytes()))
+                                    .map(ClusterIdentity::uid));
                 }
             }
             case SourceName.StoredBackup backup -> stored(text, backup);
@@ -79,7 +87,14 @@ public record SnapshotSources(Supplier<Repository> repository, BackupFinder find
             String pinned = "backup:" + backup.id()
                     + (name.revision().isPresent() ? "@" + name.revision().getAsLong() : "");
             return new ChosenSource(
-                    pinned, name.revision().orElse(own.revision()), Math.max(own.revision(), newest), own.size());
+                    pinned,
+                    name.revision().orElse(own.revision()),
+                    Math.max(own.revision(), newest),
+                    own.size(),
+                    backups.manifest(backup).clusterUid(),
+                    Optional.of(backup.time()),
+                    name.id().equals(Backups.LATEST),
+                    Optional.empty());
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.jangada.recovery.survey;
 
+import dev.jangada.etcd.client.Member;
+import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.RecoveryHosts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import java.util.Set;
  * What was found on a host.
  *
  * @param name the host's name in settings or inventory
+ * @param address the address under which the other hosts know it
  * @param roles what runs on it
  * @param problem why nothing is known of it: it cannot be reached, or its answers make no sense
  * @param reachedBy the host by which it is known to be alive in spite of the problem: another one that reaches its etcd or API server, or
@@ -19,16 +23,19 @@ import java.util.Set;
  * @param expired the files with certificates that have expired
  * @param member the member of etcd on it, if etcd is installed
  * @param lock a recovery that has not ended there
+ * @param runtime what runs there
  */
 public record HostSurvey(
         String name,
+        String address,
         Set<HostRole> roles,
         Optional<Problem> problem,
         Optional<String> reachedBy,
         Optional<Duration> clockAhead,
         List<String> expired,
         Optional<MemberSurvey> member,
-        Optional<HostLock> lock) {
+        Optional<HostLock> lock,
+        HostRuntime runtime) {
 
     /** Copies the roles. */
     public HostSurvey {
@@ -37,21 +44,47 @@ public record HostSurvey(
     }
 
     /** A host of which nothing is known. */
-    static HostSurvey unknown(String name, Set<HostRole> roles, Problem problem) {
+    static HostSurvey unknown(Host host, Problem problem) {
         return new HostSurvey(
-                name,
-                roles,
+                host.name(),
+                RecoveryHosts.address(host),
+                host.roles(),
                 Optional.of(problem),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                HostRuntime.NONE);
     }
 
     /** The same with another host that reaches it. */
     HostSurvey reachedBy(String other) {
-        return new HostSurvey(name, roles, problem, Optional.of(other), clockAhead, expired, member, lock);
+        return new HostSurvey(
+                name, address, roles, problem, Optional.of(other), clockAhead, expired, member, lock, runtime);
+    }
+
+    /** The data of its etcd member; none if it has no member or nothing is known of the host. */
+    public MemberData data() {
+        return member.map(MemberSurvey::data).orElse(MemberData.NONE);
+    }
+
+    /** Whether its etcd member answers a linearizable read. */
+    public boolean isHealthy() {
+        return member.filter(etcd -> etcd.state() == MemberState.HEALTHY).isPresent();
+    }
+
+    /** Whether a member list has an entry for it: with its peer URL or, if its etcd settings are unknown, with its name or address. */
+    public boolean isAmong(List<Member> entries) {
+        List<String> urls =
+                entries.stream().flatMap(entry -> entry.peerUrls().stream()).toList();
+        if (member.isPresent()) {
+            return member.get().installation().peerUrls().stream().anyMatch(urls::contains);
+        }
+        return entries.stream().anyMatch(entry -> entry.name().equals(name))
+                || urls.stream()
+                        .map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+/?$", ""))
+                        .anyMatch(host -> host.equals(address) || host.equals(name));
     }
 
     /** Whether it has a role. */

@@ -14,6 +14,18 @@ record MemberReport(List<String> lines) {
         return lines.contains("running");
     }
 
+    boolean usesKubeadm() {
+        return lines.contains("kubeadm");
+    }
+
+    Optional<String> unmounted() {
+        return values("unmounted").stream().findFirst();
+    }
+
+    List<String> localBackups() {
+        return values("backup");
+    }
+
     long databaseSize() {
         return number("database");
     }

@@ -1,22 +1,16 @@
 package dev.jangada.recovery.survey;
 
 import dev.jangada.concurrent.Workers;
-import dev.jangada.etcd.client.StoredKey;
 import dev.jangada.hosts.Command;
-import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.inventory.Host;
-import dev.jangada.problem.Problem;
-import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.RecoveryHosts;
 import dev.jangada.recovery.pki.ClusterPki;
 import dev.jangada.recovery.pki.HostPki;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,8 +35,6 @@ public record PkiSurvey(
     /** No backup, or one without files of hosts. */
     public static final PkiSurvey NONE = new PkiSurvey(List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of());
 
-    private static final String NAMESPACE = "/registry/namespaces/kube-system";
-
     /** Copies the collections. */
     public PkiSurvey {
         different = List.copyOf(different);
@@ -66,7 +58,7 @@ public record PkiSurvey(
         if (pki.isEmpty()) {
             return NONE;
         }
-        if (!isOtherCluster(hosts, members, pki)) {
+        if (!isOtherCluster(members, pki)) {
             // Its CAs may have been renewed since the backup.
             return NONE;
         }
@@ -111,31 +103,19 @@ public record PkiSurvey(
                 pki.expired());
     }
 
-    /** Whether the hosts were installed again: there is no data, or that of another cluster. */
-    private static boolean isOtherCluster(RecoveryHosts hosts, List<HostSurvey> members, ClusterPki pki) {
-        Optional<HostSurvey> healthy = members.stream()
-                .filter(host -> host.member().filter(MemberSurvey::isHealthy).isPresent())
-                .findFirst();
-        if (healthy.isEmpty()) {
-            return members.stream()
-                    .noneMatch(
-                            host -> host.member().filter(MemberSurvey::hasData).isPresent());
-        }
-        return isOtherCluster(
-                hosts.get(healthy.get().name()), healthy.get().member().orElseThrow(), pki);
-    }
-
-    private static boolean isOtherCluster(ConnectedHost host, MemberSurvey member, ClusterPki pki) {
-        try (MemberConnection connection = member.connect(host)) {
-            Optional<byte[]> stored = StoredKey.value(connection.client(), connection.endpoint(), NAMESPACE);
-            // Its uid is plain text in it.
-            return stored.isEmpty()
-                    || pki.clusterUid()
-                            .filter(uid -> !new String(stored.get(), StandardCharsets.ISO_8859_1).contains(uid))
-                            .isPresent();
-        } catch (Problem noAnswer) {
-            return false;
-        }
+    /** Whether hosts may have been reinstalled: none has usable data, or one that does belongs to another cluster than the backup. */
+    private static boolean isOtherCluster(List<HostSurvey> members, ClusterPki pki) {
+        List<MemberData> usable = members.stream()
+                .map(HostSurvey::data)
+                .filter(MemberData::isUsable)
+                .toList();
+        return usable.isEmpty()
+                || usable.stream()
+                        .anyMatch(data -> data.cluster()
+                                .map(own -> pki.clusterUid()
+                                        .filter(uid -> !uid.equals(own.uid()))
+                                        .isPresent())
+                                .orElse(true));
     }
 
     /** The addresses of hosts that have another one now. One that another host has got is not among them. */

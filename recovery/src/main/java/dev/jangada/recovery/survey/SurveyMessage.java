@@ -8,8 +8,18 @@ public enum SurveyMessage implements Message {
     LOG_UNREADABLE,
     /** A host sends more than a file can have: host, path. */
     TOO_LARGE,
-    /** There is a database, but no log: host, directory. */
+    /** A file was deleted while it was copied: host, path. */
+    DISAPPEARED,
+    /** The database failed the verification: data directory. */
+    DAMAGED_DATABASE,
+    /** The log failed the verification: directory. */
+    DAMAGED_LOG,
+    /** There is a database, but no log: directory. */
     NO_LOG,
+    /** There is a log, but no database: data directory. */
+    NO_DATABASE,
+    /** The files of a running member were deleted: data directory. */
+    ONLY_IN_MEMORY,
     /** A certificate is missing or not valid: file. */
     NO_CERTIFICATE,
     /** A certificate is not from the CA that is trusted: file, file with the CA. */

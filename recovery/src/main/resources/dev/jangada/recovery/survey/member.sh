@@ -13,9 +13,21 @@ echo "log-free $(free "$2")"
 database=$1/member/snap/db
 if [ -f "$database" ]; then
   echo "database $(stat -c %s "$database")"
-  # etcd keeps it locked.
-  flock -s -n "$database" true || echo running
+  # etcd keeps it locked. Any other failure of flock must not pass for a running etcd.
+  flock -s -n -E 75 "$database" true || { [ $? = 75 ] && echo running; } || exit 1
 fi
+[ ! -r /etc/fstab ] || while read -r device mount _ options _; do
+  case $device,$options, in \#* | *,noauto,*) continue ;; esac
+  mount=${mount%/}
+  [ -n "$mount" ] || continue
+  case $1/ in "$mount"/*) mountpoint -q "$mount" || echo "unmounted $mount" ;; esac
+done </etc/fstab
+# The names end with a date, so the last of each kind is the newest.
+last() { for copy; do [ ! -e "$copy" ] || echo "backup $copy"; done | tail -n 1; }
+last /var/backups/etcd-*/snapshot.db
+last /etc/kubernetes/tmp/kubeadm-backup-etcd-*/etcd
+last "$1"/member.before-recovery-*
+[ ! -e /var/lib/kubelet/kubeadm-flags.env ] || echo kubeadm
 for file in "$2"/*.wal; do
   [ ! -f "$file" ] || echo "log ${file##*/}"
 done | tail -n 2

@@ -1,143 +1,51 @@
 package dev.jangada.recovery.plan;
 
+import static dev.jangada.recovery.plan.FakeHostState.GIB;
+import static dev.jangada.recovery.plan.FakeHostState.healthy;
+import static dev.jangada.recovery.plan.FakeHostState.lost;
+import static dev.jangada.recovery.plan.FakeHostState.stopped;
+import static dev.jangada.recovery.plan.FakeHostState.unreachable;
+import static dev.jangada.recovery.plan.FakeHostState.voter;
+import static dev.jangada.recovery.plan.Plans.gone;
+import static dev.jangada.recovery.plan.Plans.obstacles;
+import static dev.jangada.recovery.plan.Plans.plan;
+import static dev.jangada.recovery.plan.Plans.rejoin;
+import static dev.jangada.recovery.plan.Plans.survey;
+import static dev.jangada.recovery.plan.Plans.using;
+import static dev.jangada.recovery.plan.Plans.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.etcd.storage.wal.LogEnd;
-import dev.jangada.hosts.facts.EtcdInstallation;
+import dev.jangada.etcd.client.Member;
 import dev.jangada.hosts.facts.EtcdLayout;
-import dev.jangada.hosts.facts.EtcdParameter;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Json;
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.problem.Problem;
 import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.recovery.survey.HostLock;
-import dev.jangada.recovery.survey.HostSurvey;
 import dev.jangada.recovery.survey.LocalSpace;
-import dev.jangada.recovery.survey.MemberSurvey;
+import dev.jangada.recovery.survey.MemberState;
 import dev.jangada.recovery.survey.PkiSurvey;
 import dev.jangada.recovery.survey.Survey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The cases and steps of plans. */
 class PlannerTest {
 
-    private static final long GIB = 1L << 30;
-
-    private final List<HostSurvey> hosts = new ArrayList<>();
-
-    private static EtcdInstallation etcd(String host, EtcdLayout layout) {
-        return new EtcdInstallation(
-                layout,
-                "etcd.service",
-                List.of(
-                        new EtcdParameter("name", "etcd-" + host, "/etc/etcd.env"),
-                        new EtcdParameter("data-dir", "/var/lib/etcd", "/etc/etcd.env"),
-                        new EtcdParameter("initial-advertise-peer-urls", "https://" + host + ":2380", "/etc/etcd.env"),
-                        new EtcdParameter("advertise-client-urls", "https://" + host + ":2379", "/etc/etcd.env")),
-                Optional.empty());
-    }
-
-    private static MemberSurvey healthy(String host) {
-        return new MemberSurvey(
-                etcd(host, EtcdLayout.SERVICE),
-                true,
-                true,
-                true,
-                OptionalLong.of(1),
-                OptionalLong.of(1234),
-                Optional.empty(),
-                Optional.empty(),
-                1 << 20,
-                GIB,
-                GIB,
-                Optional.empty());
-    }
-
-    private static MemberSurvey lost(String host) {
-        return new MemberSurvey(
-                etcd(host, EtcdLayout.SERVICE),
-                false,
-                false,
-                false,
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                GIB,
-                GIB,
-                Optional.empty());
-    }
-
-    private static MemberSurvey withLog(String host, long term, long index) {
-        return new MemberSurvey(
-                etcd(host, EtcdLayout.SERVICE),
-                false,
-                false,
-                false,
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                Optional.of(new LogEnd(term, index)),
-                Optional.empty(),
-                1 << 20,
-                GIB,
-                GIB,
-                Optional.empty());
-    }
-
-    private void add(String name, MemberSurvey member) {
-        hosts.add(new HostSurvey(
-                name,
-                Set.of(HostRole.ETCD, HostRole.CONTROL_PLANE),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(Duration.ZERO),
-                List.of(),
-                Optional.of(member),
-                Optional.empty()));
-    }
-
-    private void addUnreachable(String name, Optional<String> reachedBy) {
-        hosts.add(new HostSurvey(
-                name,
-                Set.of(HostRole.ETCD, HostRole.CONTROL_PLANE),
-                Optional.of(new Problem(ExitCode.FAILED, PlanMessage.NO_DATA)),
-                reachedBy,
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty()));
-    }
-
-    private RecoveryPlan plan(Optional<String> host, String... gone) {
-        return Planner.plan(
-                new Survey(hosts), new Choices(host, Optional.empty(), Set.of(gone), Optional.empty()), "1", "token");
-    }
-
-    private static List<String> codes(List<LocalizedMessage> messages) {
-        return messages.stream().map(LocalizedMessage::code).toList();
-    }
+    private static final ChosenSource BACKUP = new ChosenSource("backup:1234", 1000, 1100, 1 << 20, Optional.empty());
 
     @Test
     void aHealthyClusterIsLeftAlone() {
-        add("a", healthy("a"));
-        add("b", healthy("b"));
-        add("c", healthy("c"));
-        RecoveryPlan plan = plan(Optional.empty());
+        RecoveryPlan plan = plan(healthy("a"), healthy("b"), healthy("c"));
         assertThat(plan.type()).isEqualTo(RecoveryCase.HEALTHY);
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.obstacles()).isEmpty();
@@ -145,160 +53,197 @@ class PlannerTest {
     }
 
     @Test
-    void aLivingMajorityTakesTheLostMemberBack() {
-        add("a", healthy("a"));
-        add("b", lost("b"));
-        add("c", healthy("c"));
-        RecoveryPlan plan = plan(Optional.empty());
+    void aRunningMajorityTakesTheLostMemberBack() {
+        RecoveryPlan plan = plan(healthy("a"), lost("b"), healthy("c"));
         assertThat(plan.type()).isEqualTo(RecoveryCase.MEMBER_LOST);
         assertThat(plan.isExecutable()).isTrue();
         assertThat(plan.isNewCluster()).isFalse();
         assertThat(plan.hosts()).containsExactly("b");
         assertThat(plan.members()).extracting(PlannedMember::host).containsExactly("a", "c", "b");
-
-        hosts.removeIf(host -> host.name().equals("b"));
-        addUnreachable("b", Optional.empty());
-        assertThat(codes(plan(Optional.empty(), "b").obstacles())).containsExactly("majority-up");
+        assertThat(obstacles(plan(healthy("a"), unreachable("b"), healthy("c"))))
+                .containsExactly("unreachable", "majority-up");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 5})
-    void theLogThatEndsLastHasEverything(int members) {
-        add("a", withLog("a", 6, 900));
-        add("b", withLog("b", 7, 100));
-        for (int i = 2; i < members; i++) {
-            add("c" + i, lost("c" + i));
-        }
-        RecoveryPlan plan = plan(members == 3 ? Optional.of("b") : Optional.empty());
+    @Test
+    void aSlowMemberKeepsItsPlace() {
+        FakeHostState slow = healthy("b").with(host -> host.state = MemberState.HAS_LEADER);
+        assertThat(plan(healthy("a"), slow, healthy("c")).type()).isEqualTo(RecoveryCase.HEALTHY);
+    }
+
+    @Test
+    void theMemberOfAHostThatIsGoneIsRemovedOnce() {
+        RecoveryPlan plan = plan(gone("b"), healthy("a"), unreachable("b"), healthy("c"));
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(plan.staleMembers())
+                .extracting(StaleMember::id)
+                .containsExactly(voter("b").id());
+        assertThat(plan.has(StepType.STOP_ETCD)).isFalse();
+
+        Consumer<FakeHostState> removed = host -> host.members = List.of(voter("a"), voter("c"));
+        assertThat(plan(
+                                gone("b"),
+                                healthy("a").with(removed),
+                                unreachable("b"),
+                                healthy("c").with(removed))
+                        .type())
+                .isEqualTo(RecoveryCase.HEALTHY);
+    }
+
+    @Test
+    void rejoinKeepsTheMembersOfHostsThatAreOnlyOff() {
+        RecoveryPlan plan =
+                plan(rejoin("d", "e"), healthy("a"), healthy("b"), healthy("c"), lost("d"), unreachable("e"));
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(plan.staleMembers()).isEmpty();
+    }
+
+    @Test
+    void rejoinNeverReplacesTheWholeCluster() {
+        RecoveryPlan plan = plan(rejoin("b"), stopped("a", 100), lost("b"), lost("c"));
+        assertThat(obstacles(plan)).containsExactly("no-others");
+        assertThat(plan.steps()).isEmpty();
+    }
+
+    @Test
+    void aLeftoverLearnerIsRemovedAndAnUnknownVoterIsAnObstacle() {
+        var learner = new Member(9, "", List.of("https://x:2380"), List.of(), true);
+        Consumer<FakeHostState> withLearner =
+                host -> host.members = List.of(voter("a"), voter("b"), voter("c"), learner);
+        RecoveryPlan plan = plan(healthy("a").with(withLearner), healthy("b").with(withLearner), lost("c"));
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(plan.staleMembers()).extracting(StaleMember::id).containsExactly(9L);
+        assertThat(warnings(plan)).containsExactly("leftover-member");
+
+        Consumer<FakeHostState> withVoter =
+                host -> host.members = List.of(voter("a"), voter("b"), voter("c"), voter("x"));
+        assertThat(obstacles(plan(healthy("a").with(withVoter), healthy("b").with(withVoter), lost("c"))))
+                .containsExactly("unlisted-member");
+        assertThat(obstacles(plan(stopped("a", 100).with(withVoter), lost("b"), lost("c"))))
+                .containsExactly("unlisted-member");
+    }
+
+    @Test
+    void theLogThatEndsLastHasEverything() {
+        FakeHostState deposedLeader = stopped("a", 90).with(host -> {
+            host.term = 6;
+            host.uncommitted = 800;
+        });
+        RecoveryPlan plan = plan(deposedLeader, stopped("b", 100), lost("c"), lost("d"), lost("e"));
         assertThat(plan.type()).isEqualTo(RecoveryCase.QUORUM_LOST);
         assertThat(plan.obstacles()).isEmpty();
         assertThat(plan.survivor()).hasValue("b");
-        assertThat(plan.members()).hasSize(members);
+        assertThat(plan.members()).hasSize(5);
+        assertThat(plan.seenRevision()).isEqualTo(890);
         assertThat(plan.steps())
-                .extracting(PlannedStep::type)
-                .containsExactlyElementsOf(Stream.of(StepType.values())
-                        .filter(type -> type != StepType.JOIN_MEMBER
-                                && type != StepType.SET_DATA_ASIDE
-                                && type != StepType.REMOVE_MEMBERS
-                                && type != StepType.RESTORE_CERTIFICATES)
-                        .toList());
+                .extracting(step -> step.type().code())
+                .containsExactly(
+                        "lock",
+                        "stop-control-plane",
+                        "stop-etcd",
+                        "copy-data",
+                        "write-data",
+                        "send-data",
+                        "replace-data",
+                        "start-etcd",
+                        "compare-data",
+                        "start-control-plane",
+                        "await-leases",
+                        "unlock");
     }
 
     @Test
     void aMajorityWithItsDataIsStartedInstead() {
-        add("a", withLog("a", 7, 101));
-        add("b", withLog("b", 7, 100));
-        add("c", lost("c"));
-        assertThat(plan(Optional.empty()).obstacles())
+        FakeHostState[] hosts = {stopped("a", 101), stopped("b", 100), lost("c")};
+        assertThat(plan(hosts).obstacles())
                 .singleElement()
                 .asString()
-                .contains("(a, b)", "--from host:a");
-        assertThat(plan(Optional.of("b")).isExecutable()).isTrue();
+                .contains("(a, b)", "\"systemctl start etcd\" on a, b", "--from host:a");
+        RecoveryPlan chosen = plan(using("b"), hosts);
+        assertThat(chosen.isExecutable()).isTrue();
+        assertThat(warnings(chosen)).containsExactly("newer-data");
+        assertThat(chosen.supersededHosts()).containsExactly("b", "c");
+        assertThat(plan(stopped("a", 101).with(host -> host.layout = EtcdLayout.KUBEADM))
+                        .obstacles())
+                .singleElement()
+                .asString()
+                .contains("systemctl start kubelet");
     }
 
     @Test
     void aSingleMemberHasNoMajorityToLose() {
-        add("a", withLog("a", 7, 101));
-        assertThat(codes(plan(Optional.empty()).obstacles())).containsExactly("majority-has-data");
-        hosts.clear();
-        add("a", lost("a"));
-        RecoveryPlan plan = plan(Optional.empty());
+        assertThat(obstacles(plan(stopped("a", 101)))).containsExactly("majority-has-data");
+        RecoveryPlan plan = plan(lost("a"));
         assertThat(plan.type()).isEqualTo(RecoveryCase.ALL_LOST);
-        assertThat(codes(plan.obstacles())).containsExactly("no-data");
+        assertThat(obstacles(plan)).containsExactly("no-data");
     }
 
     @Test
     void anUnreachableHostStopsThePlanUntilItIsSaidToBeGone() {
-        add("a", withLog("a", 7, 101));
-        add("b", lost("b"));
-        addUnreachable("c", Optional.empty());
-        assertThat(codes(plan(Optional.empty()).obstacles())).containsExactly("unreachable");
-        RecoveryPlan plan = plan(Optional.empty(), "c");
+        FakeHostState[] hosts = {stopped("a", 101), lost("b"), unreachable("c")};
+        assertThat(obstacles(plan(hosts))).containsExactly("unreachable");
+        RecoveryPlan plan = plan(gone("c"), hosts);
         assertThat(plan.isExecutable()).isTrue();
         assertThat(plan.hosts()).containsExactly("a", "b");
         assertThat(plan.members()).hasSize(2);
-        assertThat(codes(plan(Optional.empty(), "b", "c").obstacles())).containsExactly("not-gone");
+        assertThat(obstacles(plan(gone("b", "c"), hosts))).containsExactly("not-gone");
     }
 
     /** Otherwise two clusters would go on, each with a part of the hosts. */
     @Test
     void aHostThatOthersReachIsNotGone() {
-        add("a", withLog("a", 7, 101));
-        add("b", lost("b"));
-        addUnreachable("c", Optional.of("b"));
-        assertThat(codes(plan(Optional.empty(), "c").obstacles())).containsExactly("alive");
-        hosts.removeLast();
-        addUnreachable("c", Optional.of("c"));
-        assertThat(codes(plan(Optional.empty(), "c").obstacles())).containsExactly("unusable");
+        assertThat(obstacles(plan(
+                        gone("c"),
+                        stopped("a", 101),
+                        lost("b"),
+                        unreachable("c").with(host -> host.reachedBy = "b"))))
+                .containsExactly("alive");
+        assertThat(obstacles(plan(
+                        gone("c"),
+                        stopped("a", 101),
+                        lost("b"),
+                        unreachable("c").with(host -> host.reachedBy = "c"))))
+                .containsExactly("unusable");
+    }
+
+    @Test
+    void aHostThatWasResetCanBeLeftOut() {
+        FakeHostState[] hosts = {stopped("a", 101), lost("b"), lost("c").with(host -> host.hasEtcd = false)};
+        assertThat(plan(hosts).obstacles()).singleElement().asString().contains("hosts restore --host c", "--gone c");
+        RecoveryPlan plan = plan(gone("c"), hosts);
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(plan.hosts()).containsExactly("a", "b");
     }
 
     @Test
     void whatWouldFailLaterIsSaidBefore() {
-        MemberSurvey full = withLog("a", 7, 101);
-        add(
-                "a",
-                new MemberSurvey(
-                        etcd("a", EtcdLayout.SERVICE),
-                        true,
-                        false,
-                        false,
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        full.log(),
-                        Optional.empty(),
-                        GIB,
-                        GIB,
-                        GIB,
-                        Optional.empty()));
-        add("b", lost("b"));
-        hosts.add(new HostSurvey(
-                "c",
-                Set.of(HostRole.ETCD),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(Duration.ofMinutes(-3)),
-                List.of(),
-                Optional.of(lost("c")),
-                Optional.of(new HostLock("2 ana@laptop", false))));
-        RecoveryPlan plan = plan(Optional.empty());
-        assertThat(codes(plan.obstacles())).containsExactly("other-recovery", "no-space", "no-space", "no-space");
-        assertThat(codes(plan.warnings())).containsExactly("wrong-clock");
+        Survey survey = survey(
+                stopped("a", 101).with(host -> host.size = GIB),
+                lost("b"),
+                lost("c").with(host -> {
+                    host.clockAhead = Duration.ofMinutes(-3);
+                    host.lock = Optional.of(new HostLock("2 ana@laptop", false));
+                }));
+        RecoveryPlan plan = Planner.plan(survey, Choices.NONE, "1", "token");
+        assertThat(obstacles(plan)).containsExactly("other-recovery", "no-space", "no-space", "no-space");
+        assertThat(warnings(plan)).containsExactly("wrong-clock");
         // The new data is written here while the control plane is stopped.
         var small = new LocalSpace(Path.of("/home"), 3 * GIB);
-        assertThat(codes(Planner.plan(new Survey(hosts).with(small), Choices.NONE, "1", "token")
-                        .obstacles()))
+        assertThat(obstacles(Planner.plan(survey.with(small), Choices.NONE, "1", "token")))
                 .contains("no-space-here");
     }
 
-    /** Else two people could let the same member join, and each remove what the other has added. */
-    @Test
-    void aMemberThatIsJustJoiningIsLeftAlone() {
-        add("a", healthy("a"));
-        add("b", healthy("b"));
-        for (boolean isJoining : List.of(false, true)) {
-            hosts.removeIf(host -> host.name().equals("c"));
-            hosts.add(new HostSurvey(
-                    "c",
-                    Set.of(HostRole.ETCD),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    Optional.of(lost("c")),
-                    Optional.of(new HostLock("2 ana@laptop", isJoining))));
-            assertThat(codes(plan(Optional.empty()).obstacles()))
-                    .isEqualTo(isJoining ? List.of("other-recovery") : List.of());
-        }
+    /** Otherwise two people could let the same member join, and each remove what the other has added. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatIsJustJoiningIsLeftAlone(boolean isJoining) {
+        FakeHostState locked = lost("c").with(host -> host.lock = Optional.of(new HostLock("2 ana@laptop", isJoining)));
+        assertThat(obstacles(plan(healthy("a"), healthy("b"), locked)))
+                .isEqualTo(isJoining ? List.of("other-recovery") : List.of());
     }
 
     @Test
     void aBackupIsUsedWhateverIsLeft() {
-        var source = new ChosenSource("backup:1234", 1000, 1100, 1 << 20);
-        var choices = new Choices(Optional.empty(), Optional.of(source), Set.of(), Optional.empty());
-        add("a", healthy("a"));
-        add("b", healthy("b"));
-        add("c", lost("c"));
-        RecoveryPlan wrong = Planner.plan(new Survey(hosts), choices, "1", "token");
+        RecoveryPlan wrong = plan(using(BACKUP), healthy("a"), healthy("b"), lost("c"));
         assertThat(wrong.type()).isEqualTo(RecoveryCase.WRONG_DATA);
         assertThat(wrong.isExecutable()).isTrue();
         assertThat(wrong.source()).hasValue("backup:1234");
@@ -306,11 +251,7 @@ class PlannerTest {
         assertThat(wrong.seenRevision()).isEqualTo(1234);
         assertThat(wrong.warnings()).singleElement().asString().contains("234 revisions");
 
-        hosts.clear();
-        add("a", lost("a"));
-        add("b", lost("b"));
-        add("c", lost("c"));
-        RecoveryPlan lost = Planner.plan(new Survey(hosts), choices, "1", "token");
+        RecoveryPlan lost = plan(using(BACKUP), lost("a"), lost("b"), lost("c"));
         assertThat(lost.type()).isEqualTo(RecoveryCase.ALL_LOST);
         assertThat(lost.isExecutable()).isTrue();
         assertThat(lost.survivor()).isEmpty();
@@ -319,10 +260,7 @@ class PlannerTest {
 
     @Test
     void aPlanCanBeReadAgain() throws IOException {
-        add("a", withLog("a", 7, 101));
-        add("b", lost("b"));
-        add("c", lost("c"));
-        RecoveryPlan plan = plan(Optional.empty());
+        RecoveryPlan plan = plan(stopped("a", 101), lost("b"), lost("c"));
         JsonNode document = Json.mapper().readTree(Json.bytes(PlanJson.of(plan)));
         assertThat(PlanJson.read(document, "plan.json")).isEqualTo(plan);
     }
@@ -330,52 +268,18 @@ class PlannerTest {
     /** kubeadm's external etcd: kubelet runs it on hosts without a control plane. */
     @Test
     void kubeletIsStoppedWhereverItRunsEtcd() {
-        for (String name : List.of("a", "b")) {
-            MemberSurvey member = name.equals("a") ? withLog(name, 7, 101) : lost(name);
-            hosts.add(new HostSurvey(
-                    name,
-                    Set.of(HostRole.ETCD),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    Optional.of(inPod(name, member)),
-                    Optional.empty()));
-        }
-        add("c", lost("c"));
-        RecoveryPlan plan = plan(Optional.empty());
+        Consumer<FakeHostState> inPod = host -> {
+            host.layout = EtcdLayout.KUBEADM;
+            host.roles = Set.of(HostRole.ETCD);
+        };
+        RecoveryPlan plan = plan(stopped("a", 101).with(inPod), lost("b").with(inPod), lost("c"));
         assertThat(plan.isOn(StepType.STOP_CONTROL_PLANE, "b")).isTrue();
         assertThat(plan.member("b").orElseThrow().settings()).hasValue("/etc/kubernetes/manifests/etcd.yaml");
         assertThat(plan.member("c").orElseThrow().settings()).isEmpty();
     }
 
-    private static MemberSurvey inPod(String host, MemberSurvey member) {
-        var etcd = new EtcdInstallation(
-                EtcdLayout.KUBEADM,
-                "/etc/kubernetes/manifests/etcd.yaml",
-                member.installation().parameters(),
-                Optional.empty());
-        assertThat(etcd.memberName()).isEqualTo("etcd-" + host);
-        return new MemberSurvey(
-                etcd,
-                member.isRunning(),
-                member.hasLeader(),
-                member.isHealthy(),
-                member.clusterId(),
-                member.revision(),
-                member.log(),
-                member.unreadable(),
-                member.databaseSize(),
-                member.free(),
-                member.logFree(),
-                member.certificate());
-    }
-
     @Test
-    void hostsThatWereInstalledAgainGetTheirCertificatesBack() {
-        hosts.clear();
-        add("a", healthy("a"));
-        var source = new ChosenSource("backup:1234", 1000, 1100, 1 << 20);
+    void reinstalledHostsGetTheirCertificatesBack() {
         var pki = new PkiSurvey(
                 List.of("a", "worker"),
                 Map.of("a", List.of("/etc/etcd.env")),
@@ -384,14 +288,11 @@ class PlannerTest {
                 List.of("far"),
                 List.of("/etc/kubernetes/ssl/ca.crt"));
         RecoveryPlan plan = Planner.plan(
-                new Survey(hosts, pki, Optional.empty()),
-                new Choices(Optional.empty(), Optional.of(source), Set.of(), Optional.empty()),
-                "1",
-                "token");
+                new Survey(survey(healthy("a")).hosts(), pki, Optional.empty()), using(BACKUP), "1", "token");
         assertThat(plan.isExecutable()).isTrue();
         assertThat(plan.isOn(StepType.RESTORE_CERTIFICATES, "worker")).isTrue();
         assertThat(plan.isOn(StepType.STOP_ETCD, "worker")).isFalse();
-        assertThat(codes(plan.warnings()))
+        assertThat(warnings(plan))
                 .containsExactly("older-data", "expired-authority", "no-encryption", "workers-left", "old-addresses");
     }
 }

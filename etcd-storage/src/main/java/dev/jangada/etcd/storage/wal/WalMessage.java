@@ -3,7 +3,7 @@ package dev.jangada.etcd.storage.wal;
 import dev.jangada.problem.Message;
 
 /** The messages of this package. */
-enum WalMessage implements Message {
+public enum WalMessage implements Message {
     CANNOT_READ,
     NO_FILES,
     MISSING_FILE,

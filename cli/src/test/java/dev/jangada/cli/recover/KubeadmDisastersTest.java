@@ -1,0 +1,175 @@
+package dev.jangada.cli.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.CliResult;
+import dev.jangada.cli.TestObjects;
+import dev.jangada.lab.LabException;
+import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Wait;
+import dev.jangada.lab.hosts.HostCluster;
+import dev.jangada.lab.hosts.Layout;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/** Disasters in which the obvious plan is harmful, on hosts that the real kubeadm installed. Each test leaves the cluster working. */
+@Tag("lab")
+@Tag("root")
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class KubeadmDisastersTest {
+
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+
+    /** kubelet is stopped first, or it would start etcd again. */
+    private static final String STOP =
+            "systemctl stop kubelet; pkill -KILL -x 'etcd|kube-apiserver'; flock /var/lib/etcd/member/snap/db true";
+
+    @SuppressWarnings("NullAway.Init") // JUnit calls start first
+    private HostCluster cluster;
+
+    @BeforeAll
+    @Timeout(900)
+    void start() {
+        cluster = HostCluster.start(options -> options.masters(3).layout(Layout.KUBEADM));
+        cluster.api().post(CONFIG_MAPS, TestObjects.object("ConfigMap", "kept"));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    /** kubeadm gives the first node an --initial-cluster with itself alone, so without data it starts a new, healthy cluster. */
+    @Test
+    void anEmptyClusterDoesNotReplaceTheOnlyRealData() {
+        cluster.all(host -> host.shell(STOP));
+        var _ = cluster.host("node2").shell("rm -r /var/lib/etcd/member");
+        var _ = cluster.host("node1").shell("rm -r /var/lib/etcd/member; systemctl start kubelet");
+        await(() ->
+                cluster.etcd("node1").get("/registry/namespaces/kube-system").isPresent());
+        String before = checksum("node3");
+
+        CliResult refused = recover("run", "--yes");
+        assertThat(refused.code()).as(refused.out()).isEqualTo(5);
+        assertThat(refused.out())
+                .contains("! node1 has a new, empty cluster", "jangada recover run --from host:node3")
+                .doesNotContain("--from host:node1");
+        assertThat(recover("rejoin", "node3", "--yes").code()).isEqualTo(5);
+        assertThat(checksum("node3")).isEqualTo(before);
+
+        assertRecovers("--from", "host:node3");
+    }
+
+    @Test
+    void aChattyLoginScriptDoesNotMakeAMemberLookDead() {
+        SystemdHost host = cluster.host("node2");
+        var _ = host.shell("cp -p /root/.bashrc /root/bashrc; sed -i '1i echo Welcome' /root/.bashrc");
+        try {
+            CliResult plan = recover("plan");
+            assertThat(plan.code()).as(plan.out()).isZero();
+            assertThat(plan.out()).startsWith("All members of etcd are up").doesNotContain("node2");
+        } finally {
+            var _ = host.shell("mv /root/bashrc /root/.bashrc");
+        }
+    }
+
+    @Test
+    void aMemberThatCannotBeAskedIsNotReplaced() {
+        SystemdHost host = cluster.host("node2");
+        var _ = host.shell(
+                "mv /etc/kubernetes/pki/etcd/healthcheck-client.key /root; echo x >/etc/kubernetes/pki/etcd/healthcheck-client.key");
+        try {
+            CliResult plan = recover("plan");
+            assertThat(plan.code()).as(plan.out()).isEqualTo(5);
+            assertThat(plan.out())
+                    .contains("! etcd is running on node2 but could not be queried", "healthcheck-client.key")
+                    .doesNotContain("stop etcd");
+        } finally {
+            var _ = host.shell("mv /root/healthcheck-client.key /etc/kubernetes/pki/etcd");
+        }
+    }
+
+    /** After a power cut, the members with the longest logs have pages of zeros in their databases. */
+    @Test
+    void damagedDatabasesAreNotChosen() {
+        var _ = cluster.host("node1").shell(STOP);
+        await(() -> cluster.etcdctl("node2", "put", "/after-node1-stopped", "x").exit() == 0);
+        for (String name : List.of("node2", "node3")) {
+            var _ = cluster.host(name)
+                    .shell(
+                            STOP + "; db=/var/lib/etcd/member/snap/db"
+                                    + "; dd if=/dev/zero of=$db bs=4096 seek=2 count=$(($(stat -c %s $db) / 8192)) conv=notrunc");
+        }
+
+        CliResult plan = recover("plan");
+        assertThat(plan.code()).as(plan.out()).isEqualTo(5);
+        assertThat(plan.out())
+                .contains(
+                        "The data on node2 is damaged", "The data on node3 is damaged", "has newer changes than node1")
+                .contains("--from host:node1")
+                .doesNotContain("--from host:node2", "--from host:node3", "systemctl start");
+        assertThat(recover("run", "--yes", "--from", "host:node2").code()).isEqualTo(5);
+
+        assertRecovers("--from", "host:node1");
+    }
+
+    @Test
+    void aLostQuorumNeedsNoChoiceUnlessAManifestHasACopy() {
+        for (String name : List.of("node1", "node3")) {
+            var _ = cluster.host(name).shell(STOP + "; rm -r /var/lib/etcd/member");
+        }
+        SystemdHost first = cluster.host("node1");
+        var _ = first.shell("cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak");
+        CliResult refused = recover("run", "--yes");
+        var _ = first.shell("rm /etc/kubernetes/manifests/etcd.yaml.bak");
+        assertThat(refused.code()).as(refused.out()).isEqualTo(5);
+        assertThat(refused.out()).contains("! On node1, several files define the static Pod etcd", "etcd.yaml.bak");
+
+        assertRecovers();
+    }
+
+    private void assertRecovers(String... choice) {
+        CliResult recovered = recover(
+                Stream.concat(Stream.of("run", "--yes"), Stream.of(choice)).toArray(String[]::new));
+        assertThat(recovered.code()).as(recovered.out() + recovered.err()).isZero();
+        await(() -> cluster.api().answers(CONFIG_MAPS + "/kept"));
+        assertThat(cluster.etcd("node1").memberList().path("members")).hasSize(3);
+    }
+
+    private String checksum(String host) {
+        return cluster.host(host).shell("cd /var/lib/etcd && find . -type f | sort | xargs sha256sum");
+    }
+
+    private CliResult recover(String... arguments) {
+        CliResult result = CliResult.jangada(Stream.of(
+                        List.of("recover"),
+                        List.of(arguments),
+                        List.of("--inventory", cluster.inventory().toString()))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
+        System.out.println("$ recover " + String.join(" ", arguments) + "\n" + result.out() + result.err());
+        return result;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        Wait.until(
+                Duration.ofMinutes(3),
+                () -> {
+                    try {
+                        return condition.getAsBoolean();
+                    } catch (LabException notYet) {
+                        return false;
+                    }
+                },
+                () -> new IllegalStateException("the cluster did not get there"));
+    }
+}

@@ -1,0 +1,190 @@
+package dev.jangada.recovery.plan;
+
+import dev.jangada.hosts.facts.EtcdInstallation;
+import dev.jangada.hosts.facts.EtcdLayout;
+import dev.jangada.kube.storage.ClusterIdentity;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.recovery.source.ChosenSource;
+import dev.jangada.recovery.survey.HostSurvey;
+import dev.jangada.recovery.survey.MemberData;
+import dev.jangada.recovery.survey.MemberData.Condition;
+import dev.jangada.recovery.survey.MemberState;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks what a plan would do to the data on the hosts. What may be lost is an obstacle, or a warning once the user has chosen. */
+record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
+
+    /** Names the members that could not be asked or verified, those that are damaged, and clusters that were started by accident. */
+    void checkMembers() {
+        for (HostSurvey host : diagnosis.unanswered()) {
+            // Expired certificates are the reason then, and have an obstacle of their own.
+            if (!HostChecks.hasExpiredEtcdCertificate(host)) {
+                notes.add(
+                        !choices.allowsReplacing(host.name()),
+                        PlanMessage.CANNOT_ASK,
+                        host.name(),
+                        host.member().orElseThrow().noAnswer().orElseThrow());
+            }
+        }
+        for (HostSurvey host : diagnosis.members()) {
+            MemberData data = host.data();
+            if (diagnosis.isEmptyCluster(host)) {
+                notes.add(
+                        !diagnosis.hasQuorum() && !choices.namesData(),
+                        PlanMessage.EMPTY_CLUSTER,
+                        host.name(),
+                        describe(data));
+            } else if (data.problem().isPresent()
+                    && !diagnosis.serving().contains(host)
+                    && (data.condition() == Condition.DAMAGED
+                            || !diagnosis.unanswered().contains(host))) {
+                // With nothing else to recover from, data that could not be checked is what stands in the way.
+                notes.add(
+                        data.condition() == Condition.UNCHECKED
+                                && diagnosis.reference().isEmpty()
+                                && !choices.namesData(),
+                        data.condition() == Condition.DAMAGED ? PlanMessage.DAMAGED_DATA : PlanMessage.UNCHECKED_DATA,
+                        host.name(),
+                        data.problem().get());
+            }
+        }
+    }
+
+    /** Checks that a quorum is really lost: members that still have their data lose nothing if they are only started. */
+    void checkMajorityIsLost(HostSurvey reference) {
+        List<HostSurvey> peers = diagnosis.members().stream()
+                .filter(host -> host.data().isUsable())
+                .filter(host -> host.equals(reference) || DataRelation.isSameEtcdCluster(host, reference))
+                .toList();
+        if (peers.size() * 2 > reference.data().content().orElseThrow().voters().size()) {
+            notes.obstacle(PlanMessage.MAJORITY_HAS_DATA, PlanNotes.names(peers), reference.name(), howToStart(peers));
+        }
+    }
+
+    private static LocalizedMessage howToStart(List<HostSurvey> peers) {
+        List<HostSurvey> stopped = peers.stream()
+                .filter(host -> Diagnosis.state(host) == MemberState.STOPPED)
+                .toList();
+        if (stopped.isEmpty()) {
+            return LocalizedMessage.of(PlanMessage.CHECK_PEER_NETWORK);
+        }
+        if (stopped.stream().allMatch(host -> host.runtime().etcdError().isPresent())) {
+            return LocalizedMessage.of(PlanMessage.FIX_EXIT_REASON, PlanNotes.names(stopped));
+        }
+        EtcdInstallation etcd = stopped.getFirst().member().orElseThrow().installation();
+        return LocalizedMessage.of(
+                PlanMessage.START_SERVICE,
+                PlanNotes.names(stopped),
+                etcd.layout() == EtcdLayout.KUBEADM
+                        ? "kubelet"
+                        : etcd.startedBy().replace(".service", ""));
+    }
+
+    /**
+     * Compares the data that is set aside with the data of the host that replaces it.
+     *
+     * @param rejoins whether the hosts join a running cluster
+     * @return the hosts whose data holds nothing that the replacement lacks
+     */
+    List<String> checkReplaced(List<HostSurvey> replaced, HostSurvey replacement, boolean rejoins) {
+        for (HostSurvey host : replaced) {
+            PlanMessage conflict = switch (DataRelation.of(host, replacement)) {
+                case CONTAINED -> null;
+                case OTHER_CLUSTER -> PlanMessage.OTHER_CLUSTER;
+                case OTHER_HISTORY -> PlanMessage.OTHER_HISTORY;
+                case NEWER -> PlanMessage.NEWER_DATA;
+                case UNKNOWN -> PlanMessage.NOT_COMPARED;
+            };
+            if (conflict != null) {
+                notes.add(
+                        !choices.allowsReplacing(host.name()),
+                        conflict,
+                        host.name(),
+                        describe(host.data()),
+                        replacement.name(),
+                        describe(replacement.data()),
+                        wayForward(host, replacement, rejoins));
+            }
+        }
+        return replaced.stream()
+                .filter(host -> DataRelation.of(host, replacement) == DataRelation.CONTAINED)
+                .map(HostSurvey::name)
+                .toList();
+    }
+
+    private LocalizedMessage wayForward(HostSurvey host, HostSurvey replacement, boolean rejoins) {
+        if (choices.allowsReplacing(host.name())) {
+            return LocalizedMessage.of(PlanMessage.SET_ASIDE_AS_CHOSEN, host.name());
+        }
+        String command = rejoins
+                ? "jangada recover rejoin " + host.name()
+                : "jangada recover run --from host:" + replacement.name();
+        return host.data().isUsable() && !diagnosis.isEmptyCluster(host)
+                ? LocalizedMessage.of(PlanMessage.CHOOSE_EITHER, replacement.name(), command, host.name())
+                : LocalizedMessage.of(PlanMessage.CONFIRM_CHOICE, replacement.name(), command);
+    }
+
+    /**
+     * Compares the data on the hosts with a backup or file.
+     *
+     * @return the hosts without any data to lose
+     */
+    List<String> checkReplaced(ChosenSource source) {
+        source.doubt().ifPresent(why -> notes.add(source.isLatest(), PlanMessage.DOUBTFUL_BACKUP, why));
+        List<HostSurvey> withData = diagnosis.members().stream()
+                .filter(host -> host.data().content().isPresent() && !diagnosis.isEmptyCluster(host))
+                .toList();
+        List<HostSurvey> others =
+                withData.stream().filter(host -> isOtherCluster(host, source)).toList();
+        if (!others.isEmpty()) {
+            // Hosts that were reinstalled after the backup are what a backup is for. An older cluster means that the
+            // backup is not its own.
+            boolean isOlderThanBackup = others.stream()
+                    .map(host -> host.data().cluster().orElseThrow().created())
+                    .anyMatch(
+                            created -> source.taken().filter(created::isBefore).isPresent());
+            boolean blocks = source.isLatest() && isOlderThanBackup;
+            notes.add(
+                    blocks,
+                    blocks ? PlanMessage.LATEST_OF_OTHER_CLUSTER : PlanMessage.SOURCE_OF_OTHER_CLUSTER,
+                    source.label(),
+                    PlanNotes.names(others),
+                    describe(others.getFirst().data()));
+        }
+        withData.stream()
+                .filter(host -> !others.contains(host) && host.data().highestRevision() > source.revision())
+                .reduce((one, other) ->
+                        other.data().highestRevision() > one.data().highestRevision() ? other : one)
+                .ifPresent(newest -> notes.warning(
+                        PlanMessage.OLDER_DATA,
+                        source.label(),
+                        newest.data().highestRevision() - source.revision(),
+                        newest.name()));
+        return diagnosis.members().stream()
+                .filter(host -> host.data().condition() == Condition.NONE)
+                .map(HostSurvey::name)
+                .toList();
+    }
+
+    private static boolean isOtherCluster(HostSurvey host, ChosenSource source) {
+        Optional<String> own = host.data().cluster().map(ClusterIdentity::uid);
+        return own.isPresent() && source.clusterUid().isPresent() && !own.equals(source.clusterUid());
+    }
+
+    /** The facts by which an administrator can tell two sets of data apart. */
+    static LocalizedMessage describe(MemberData data) {
+        long index = data.log().map(log -> log.end().index()).orElse(0L);
+        if (data.cluster().isPresent()) {
+            return LocalizedMessage.of(
+                    PlanMessage.CREATED_AND_REVISION,
+                    data.cluster().get().created().toString(),
+                    data.highestRevision(),
+                    index);
+        }
+        if (data.content().isPresent()) {
+            return LocalizedMessage.of(PlanMessage.REVISION_AND_INDEX, data.highestRevision(), index);
+        }
+        return LocalizedMessage.of(data.log().isPresent() ? PlanMessage.INDEX_ONLY : PlanMessage.UNREADABLE, index);
+    }
+}

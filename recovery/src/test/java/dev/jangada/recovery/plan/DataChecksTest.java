@@ -1,0 +1,198 @@
+package dev.jangada.recovery.plan;
+
+import static dev.jangada.recovery.plan.FakeHostState.REAL;
+import static dev.jangada.recovery.plan.FakeHostState.YOUNGER;
+import static dev.jangada.recovery.plan.FakeHostState.damaged;
+import static dev.jangada.recovery.plan.FakeHostState.healthy;
+import static dev.jangada.recovery.plan.FakeHostState.lost;
+import static dev.jangada.recovery.plan.FakeHostState.restartedEmpty;
+import static dev.jangada.recovery.plan.FakeHostState.stopped;
+import static dev.jangada.recovery.plan.FakeHostState.unreachable;
+import static dev.jangada.recovery.plan.FakeHostState.voter;
+import static dev.jangada.recovery.plan.Plans.obstacles;
+import static dev.jangada.recovery.plan.Plans.plan;
+import static dev.jangada.recovery.plan.Plans.rejoin;
+import static dev.jangada.recovery.plan.Plans.using;
+import static dev.jangada.recovery.plan.Plans.warnings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.kube.storage.ClusterIdentity;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.recovery.source.ChosenSource;
+import dev.jangada.recovery.survey.MemberData.Condition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which data a plan trusts, and which it refuses to give up. */
+class DataChecksTest {
+
+    /** The empty cluster may have run for so long that its revision is the higher one. */
+    @ParameterizedTest
+    @ValueSource(longs = {219, 90_000})
+    void anEmptyClusterDoesNotReplaceTheOnlyRealData(long revision) {
+        FakeHostState[] hosts = {restartedEmpty("a", revision).onKubeadm(), lost("b"), stopped("c", 772)};
+        RecoveryPlan plan = plan(hosts);
+        assertThat(plan.type()).isEqualTo(RecoveryCase.QUORUM_LOST);
+        assertThat(plan.survivor()).hasValue("c");
+        assertThat(obstacles(plan)).containsExactly("empty-cluster", "other-cluster");
+        assertThat(plan.obstacles().getLast())
+                .asString()
+                .contains("--from host:c")
+                .doesNotContain("host:a");
+        assertThat(obstacles(plan(rejoin("c"), hosts))).contains("no-others");
+
+        RecoveryPlan chosen = plan(using("c"), hosts);
+        assertThat(chosen.isExecutable()).isTrue();
+        assertThat(chosen.supersededHosts()).containsExactly("b", "c");
+    }
+
+    @Test
+    void withoutSignsOfKubeadmTheOlderClusterIsRecommended() {
+        RecoveryPlan plan = plan(restartedEmpty("a", 90_000), lost("b"), stopped("c", 772));
+        assertThat(plan.survivor()).hasValue("c");
+        assertThat(obstacles(plan)).containsExactly("other-cluster");
+    }
+
+    @Test
+    void anEmptyClusterIsNeitherJoinedNorCalledHealthy() {
+        assertThat(obstacles(plan(restartedEmpty("a", 219).onKubeadm(), lost("b"), lost("c"))))
+                .containsExactly("empty-cluster", "no-data");
+        assertThat(obstacles(plan(restartedEmpty("a", 219).onKubeadm()))).containsExactly("empty-cluster", "no-data");
+
+        FakeHostState[] hosts = {restartedEmpty("a", 219), lost("b"), lost("c")};
+        assertThat(obstacles(plan(hosts))).containsExactly("minority-cluster");
+        assertThat(plan(rejoin("b"), hosts).isExecutable()).isTrue();
+    }
+
+    @Test
+    void anEmptyClusterBesideTheRealOneJoinsOnceItIsNamed() {
+        FakeHostState[] hosts = {restartedEmpty("a", 219).onKubeadm(), healthy("b"), healthy("c")};
+        assertThat(plan(hosts).obstacles()).singleElement().asString().contains("jangada recover rejoin a");
+        RecoveryPlan plan = plan(rejoin("a"), hosts);
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(plan.hosts()).containsExactly("a");
+    }
+
+    @Test
+    void aClusterThatWasRestoredByHandDoesNotSwallowTheOldData() {
+        Consumer<FakeHostState> restored = host -> host.clusterId = 2;
+        assertThat(obstacles(plan(healthy("a").with(restored), healthy("b").with(restored), stopped("c", 1000))))
+                .containsExactly("other-history");
+        assertThat(obstacles(plan(healthy("a"), healthy("b"), stopped("c", 2000))))
+                .containsExactly("newer-data");
+    }
+
+    @Test
+    void aHostThatMissedARecoveryJoinsUnlessItStillServesTheOldCluster() {
+        FakeHostState recovered = healthy("a").with(host -> {
+            host.clusterId = 2;
+            host.revision += 1_000_000_000;
+            host.members = List.of(voter("a"));
+        });
+        assertThat(plan(recovered, stopped("b", 1300), lost("c")).isExecutable())
+                .isTrue();
+        assertThat(obstacles(plan(recovered, healthy("b"), healthy("c"))))
+                .containsExactly("other-history", "other-history");
+        assertThat(plan(rejoin("b"), recovered, healthy("b"), healthy("c")).members())
+                .extracting(PlannedMember::host)
+                .containsExactly("a", "b");
+    }
+
+    @Test
+    void aMemberThatCannotBeAskedIsNotDown() {
+        RecoveryPlan one = plan(healthy("a"), healthy("b").notAnswering(), healthy("c"));
+        assertThat(obstacles(one)).containsExactly("cannot-ask");
+        assertThat(one.steps()).isEmpty();
+
+        RecoveryPlan all = plan(
+                healthy("a").notAnswering(),
+                healthy("b").notAnswering(),
+                healthy("c").notAnswering());
+        assertThat(all.type()).isEqualTo(RecoveryCase.UNKNOWN);
+        assertThat(obstacles(all)).containsExactly("cannot-ask", "cannot-ask", "cannot-ask");
+        assertThat(all.steps()).isEmpty();
+    }
+
+    /** etcd serves no client after a restart until it has a quorum. */
+    @Test
+    void aLoneMemberThatDoesNotAnswerHasNoQuorum() {
+        assertThat(plan(stopped("a", 100).notAnswering(), lost("b"), lost("c")).isExecutable())
+                .isTrue();
+    }
+
+    @Test
+    void aBackupIsNotAdvisedWhileAHostMayStillHaveData() {
+        for (FakeHostState unknown :
+                List.of(unreachable("a"), lost("a").with(host -> host.condition = Condition.UNCHECKED))) {
+            RecoveryPlan plan = plan(unknown, lost("b"), lost("c"));
+            assertThat(plan.type()).isEqualTo(RecoveryCase.UNKNOWN);
+            assertThat(obstacles(plan)).isNotEmpty().doesNotContain("no-data");
+        }
+    }
+
+    @Test
+    void damagedDataIsNeverChosen() {
+        RecoveryPlan behind = plan(stopped("a", 100), damaged("b", 100), damaged("c", 99));
+        assertThat(behind.isExecutable()).isTrue();
+        assertThat(behind.survivor()).hasValue("a");
+        assertThat(warnings(behind)).containsExactly("damaged-data", "damaged-data");
+
+        FakeHostState[] ahead = {stopped("a", 100), damaged("b", 104), damaged("c", 100)};
+        assertThat(plan(ahead).obstacles())
+                .singleElement()
+                .asString()
+                .contains("b (log index 114)", "log index 110", "--from host:a");
+        assertThat(plan(using("a"), ahead).isExecutable()).isTrue();
+        assertThat(obstacles(plan(using("b"), ahead))).containsExactly("no-data-on-host");
+    }
+
+    private static ChosenSource backup(ClusterIdentity cluster, boolean isLatest, Optional<Problem> doubt) {
+        return new ChosenSource(
+                "backup:1234",
+                700,
+                700,
+                1 << 20,
+                Optional.of(cluster.uid()),
+                Optional.of(cluster.created().plus(Duration.ofDays(1))),
+                isLatest,
+                doubt);
+    }
+
+    @Test
+    void aBackupThatIsBehindStoppedMembersSaysSo() {
+        assertThat(plan(using(backup(REAL, true, Optional.empty())), stopped("a", 772), lost("b"), lost("c"))
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("72 revisions behind the data on a");
+    }
+
+    @Test
+    void theLatestBackupOfAnotherClusterMustBeNamed() {
+        assertThat(obstacles(plan(using(backup(YOUNGER, true, Optional.empty())), stopped("a", 772))))
+                .containsExactly("latest-of-other-cluster");
+        assertThat(plan(using(backup(YOUNGER, false, Optional.empty())), stopped("a", 772))
+                        .isExecutable())
+                .isTrue();
+
+        var doubt = Optional.of(new Problem(ExitCode.REFUSED, PlanMessage.UNREADABLE));
+        assertThat(obstacles(plan(using(backup(YOUNGER, true, doubt)), lost("a"))))
+                .containsExactly("doubtful-backup");
+        assertThat(plan(using(backup(YOUNGER, false, doubt)), lost("a")).isExecutable())
+                .isTrue();
+    }
+
+    @Test
+    void theLatestBackupReplacesAClusterThatWasInstalledAfterIt() {
+        FakeHostState reinstalled = healthy("a").with(host -> host.cluster = Optional.of(YOUNGER));
+        RecoveryPlan plan = plan(using(backup(REAL, true, Optional.empty())), reinstalled);
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(warnings(plan)).containsExactly("source-of-other-cluster");
+    }
+}
