@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -41,6 +42,8 @@ public final class HostPort implements AutoCloseable {
     private final ServerSocket server;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
+    private volatile String lastError = "";
+
     private HostPort(ConnectedHost host, String address, int port, ServerSocket server) {
         this.host = host;
         this.address = address;
@@ -71,6 +74,11 @@ public final class HostPort implements AutoCloseable {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
+    /** The last error that the relay printed on the host, such as "Connection refused"; empty if there was none. */
+    public Optional<String> lastError() {
+        return Optional.of(lastError).filter(error -> !error.isEmpty());
+    }
+
     private void accept() {
         while (!server.isClosed()) {
             try {
@@ -90,12 +98,16 @@ public final class HostPort implements AutoCloseable {
             }
             connection.setTcpNoDelay(true);
             var relay = new Command(
-                    List.of("bash", "-c", RELAY, "relay", address, Integer.toString(port)),
+                    // Under sshd, bash would read ~/.bashrc, whose output would become part of the stream.
+                    List.of("bash", "--norc", "-c", RELAY, "relay", address, Integer.toString(port)),
                     connection::getInputStream,
                     LIMIT);
-            var _ = host.run(relay, connection.getOutputStream());
+            CommandResult result = host.run(relay, connection.getOutputStream());
+            if (!result.lastError().isEmpty()) {
+                lastError = result.lastError();
+            }
         } catch (IOException | RuntimeException lost) {
-            // Whoever is connected sees the end of the connection, and knows what it was for.
+            // The client sees the end of the connection, and knows what it was for.
         } finally {
             connections.remove(connection);
         }

@@ -17,8 +17,11 @@ import java.util.Objects;
  */
 public final class HostScript {
 
+    /** The host name of this machine. */
+    public static final String MACHINE = machine();
+
     /** Who works on the hosts, as it is noted there: {@code USER@MACHINE}. */
-    public static final String WHO = System.getProperty("user.name", "?") + "@" + machine();
+    public static final String WHO = System.getProperty("user.name", "?") + "@" + MACHINE;
 
     private static final String FUNCTIONS = text(HostScript.class, "functions.sh");
 

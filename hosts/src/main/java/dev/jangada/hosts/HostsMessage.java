@@ -37,5 +37,13 @@ public enum HostsMessage implements Message {
     /** Left out of a copy, because it is a device, socket or pipe: path. */
     TREE_DEVICE,
     /** Left out of a copy, because the host cannot read it: what it said. */
-    TREE_UNREADABLE
+    TREE_UNREADABLE,
+    /** Programs that the scripts use are missing: host, their names. */
+    PROGRAMS_MISSING,
+    /** Root cannot write a file: host, directory, what the host says. */
+    CANNOT_WRITE,
+    /** Bytes arrive changed: host. */
+    DATA_CHANGED,
+    /** The relay reaches no port: host, address and port, what the host says. */
+    RELAY_FAILED
 }

@@ -14,6 +14,7 @@ enum HostsCommandMessage implements Message {
     KEY_UNKNOWN,
     CONNECTION_WORKS,
     CONNECTION_FAILED,
+    CONNECTION_NOT_READY,
 
     /** What is restored where: backup, its time, host. */
     RESTORE_OF,

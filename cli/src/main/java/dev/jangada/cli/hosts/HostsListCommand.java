@@ -8,6 +8,7 @@ import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
+import dev.jangada.hosts.HostCheck;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -19,8 +20,8 @@ import dev.jangada.problem.Problem;
 import dev.jangada.sources.access.HostFinder;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -50,11 +51,33 @@ final class HostsListCommand implements Callable<Integer> {
     }
 
     /**
-     * A host of the list.
+     * What a check has found.
      *
-     * @param refusal why it cannot be used; empty if it can, or was not contacted
+     * @param isConnected whether commands run as root
+     * @param problems why the host cannot be used, or not for a recovery; empty if it can, or was not contacted
      */
-    private record Row(Host host, SshLogin login, Optional<Problem> refusal) {}
+    private record Outcome(boolean isConnected, List<Problem> problems) {
+
+        static final Outcome NOT_CONTACTED = new Outcome(false, List.of());
+
+        static Outcome failed(Problem problem) {
+            return new Outcome(false, List.of(problem));
+        }
+
+        HostsCommandMessage text() {
+            if (!isConnected) {
+                return HostsCommandMessage.CONNECTION_FAILED;
+            }
+            return problems.isEmpty() ? HostsCommandMessage.CONNECTION_WORKS : HostsCommandMessage.CONNECTION_NOT_READY;
+        }
+    }
+
+    private record Row(Host host, SshLogin login, Outcome outcome) {
+
+        boolean isKeyKnown() {
+            return login.isKeyKnown() || outcome.isConnected();
+        }
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -62,19 +85,15 @@ final class HostsListCommand implements Callable<Integer> {
         ClusterHosts hosts = finder.require();
         var rows = new ArrayList<Row>();
         try (SshConnector ssh = finder.connector(hosts, SshConnector.USUAL_LIMIT)) {
-            List<Optional<Problem>> refusals = connect
+            List<Outcome> outcomes = connect
                     ? ssh.onEach(
                             hosts.hosts(),
                             PARALLEL,
-                            host -> {
-                                // All that is done with hosts needs root's rights.
-                                var _ = host.asRoot().output("id", "-u");
-                                return Optional.<Problem>empty();
-                            },
-                            (_, problem) -> Optional.of(problem))
-                    : hosts.hosts().stream().map(_ -> Optional.<Problem>empty()).toList();
-            for (int i = 0; i < refusals.size(); i++) {
-                rows.add(row(ssh, hosts.hosts().get(i), refusals.get(i)));
+                            host -> new Outcome(true, HostCheck.run(host)),
+                            (_, problem) -> Outcome.failed(problem))
+                    : Collections.nCopies(hosts.hosts().size(), Outcome.NOT_CONTACTED);
+            for (int i = 0; i < outcomes.size(); i++) {
+                rows.add(row(ssh, hosts.hosts().get(i), outcomes.get(i)));
             }
         }
         if (output.isJson()) {
@@ -82,15 +101,16 @@ final class HostsListCommand implements Callable<Integer> {
         } else {
             printTable(rows);
         }
-        return (rows.stream().allMatch(row -> row.refusal().isEmpty()) ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
+        return (rows.stream().allMatch(row -> row.outcome().problems().isEmpty()) ? ExitCode.DONE : ExitCode.INCOMPLETE)
+                .code();
     }
 
     /** A host whose SSH options cannot be followed is listed all the same. */
-    private static Row row(SshConnector ssh, Host host, Optional<Problem> refusal) {
+    private static Row row(SshConnector ssh, Host host, Outcome outcome) {
         try {
-            return new Row(host, ssh.login(host), refusal);
+            return new Row(host, ssh.login(host), outcome);
         } catch (Problem problem) {
-            return new Row(host, new SshLogin(host.user().orElse(""), host.address(), false), Optional.of(problem));
+            return new Row(host, new SshLogin(host.user().orElse(""), host.address(), false), Outcome.failed(problem));
         }
     }
 
@@ -113,22 +133,16 @@ final class HostsListCommand implements Callable<Integer> {
                     row.login().address(),
                     row.login().user(),
                     roles(row.host()).stream().collect(Collectors.joining(", ")),
-                    terminal.text(
-                            row.login().isKeyKnown()
-                                    ? HostsCommandMessage.KEY_KNOWN
-                                    : HostsCommandMessage.KEY_UNKNOWN)));
+                    terminal.text(row.isKeyKnown() ? HostsCommandMessage.KEY_KNOWN : HostsCommandMessage.KEY_UNKNOWN)));
             if (connect) {
-                cells.add(terminal.text(
-                        row.refusal().isEmpty()
-                                ? HostsCommandMessage.CONNECTION_WORKS
-                                : HostsCommandMessage.CONNECTION_FAILED));
+                cells.add(terminal.text(row.outcome().text()));
             }
             table.row(cells);
         }
         table.lines().forEach(line -> terminal.out().println(Terminal.printable(line)));
         terminal.out().flush();
         rows.stream()
-                .flatMap(row -> row.refusal().stream())
+                .flatMap(row -> row.outcome().problems().stream())
                 .forEach(problem -> jangada.globals().user().notices().warn(problem));
     }
 
@@ -141,14 +155,20 @@ final class HostsListCommand implements Callable<Integer> {
                     .put("address", row.login().address())
                     .put("user", row.login().user());
             roles(row.host()).forEach(host.putArray("roles")::add);
-            host.put("hostKeyKnown", row.login().isKeyKnown());
+            host.put("hostKeyKnown", row.isKeyKnown());
             if (connect) {
-                host.put("connected", row.refusal().isEmpty());
-                row.refusal()
-                        .ifPresent(problem -> host.put("code", problem.code()).put("why", problem.getMessage()));
+                List<Problem> problems = row.outcome().problems();
+                host.put("connected", row.outcome().isConnected()).put("ready", problems.isEmpty());
+                problems.stream().findFirst().ifPresent(problem -> put(host, problem));
+                ArrayNode all = host.putArray("problems");
+                problems.forEach(problem -> put(all.addObject(), problem));
             }
         }
         JsonOutput.print(jangada.terminal(), json);
+    }
+
+    private static void put(ObjectNode json, Problem problem) {
+        json.put("code", problem.code()).put("why", problem.getMessage());
     }
 
     private static List<String> roles(Host host) {

@@ -9,18 +9,20 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import org.apache.sshd.agent.common.AbstractAgentProxy;
+import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.config.keys.OpenSshCertificate;
+import org.apache.sshd.common.session.SessionContext;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 
@@ -38,58 +40,72 @@ final class Agent extends AbstractAgentProxy {
 
     private final SocketChannel channel;
     private final Selector selector;
-    private final SshTarget target;
+    private final HostSession session;
 
-    private Agent(SocketChannel channel, Selector selector, SshTarget target) {
+    /** What the agent has, as opposed to certificates from files. */
+    private volatile Set<HostKey> held = Set.of();
+
+    private Agent(SocketChannel channel, Selector selector, HostSession session) {
         super(null);
         this.channel = channel;
         this.selector = selector;
-        this.target = target;
+        this.session = session;
     }
 
     /** Connects to an agent for authentication at a host. */
-    static Agent connect(Path socket, SshTarget target) throws IOException {
+    static Agent connect(Path socket, HostSession session) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.connect(UnixDomainSocketAddress.of(socket));
             channel.configureBlocking(false);
             Selector selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
-            return new Agent(channel, selector, target);
+            return new Agent(channel, selector, session);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
     }
 
-    /** The agent's keys; first those that the user named for this host, because a host allows a few tries only. */
+    /**
+     * The agent's keys and certificates, and the certificate files for its keys. Those that the user named for this host come first, because
+     * a host allows only a few attempts.
+     */
     @Override
     public Iterable<? extends Map.Entry<PublicKey, String>> getIdentities() throws IOException {
-        Set<HostKey> named = target.keyFiles().stream()
-                .map(Agent::publicKey)
-                .flatMap(List::stream)
+        var identities = new LinkedHashMap<HostKey, PublicKey>();
+        super.getIdentities().forEach(identity -> identities.put(HostKey.of(identity.getKey()), identity.getKey()));
+        held = Set.copyOf(identities.keySet());
+        SshTarget target = session.target();
+        List<OpenSshCertificate> certificates = PublicKeyFiles.certificates(target);
+        certificates.stream()
+                .filter(certificate -> held.contains(HostKey.plain(certificate)))
+                .forEach(certificate -> identities.putIfAbsent(HostKey.of(certificate), certificate));
+        Set<HostKey> named = Stream.concat(
+                        target.keyFiles().stream().flatMap(file -> PublicKeyFiles.ofIdentity(file).stream()),
+                        certificates.stream())
+                .map(HostKey::plain)
                 .collect(Collectors.toSet());
-        Map<Boolean, List<Map.Entry<PublicKey, String>>> keys = StreamSupport.stream(
-                        super.getIdentities().spliterator(), false)
-                .<Map.Entry<PublicKey, String>>map(key -> Map.entry(key.getKey(), key.getValue()))
-                .collect(Collectors.partitioningBy(key -> named.contains(HostKey.of(key.getKey()))));
-        var ordered = new ArrayList<>(keys.get(true));
-        if (!target.keysOnly()) {
-            ordered.addAll(keys.get(false));
-        }
-        return ordered;
+        List<PublicKey> offered = identities.values().stream()
+                .filter(key -> !target.keysOnly() || named.contains(HostKey.plain(key)))
+                .sorted(Comparator.comparing(key -> !named.contains(HostKey.plain(key))))
+                .toList();
+        offered.forEach(session::noteIdentity);
+        return offered.stream().map(key -> Map.entry(key, "")).toList();
     }
 
-    /** The public key that lies beside a private one. */
-    private static List<HostKey> publicKey(Path keyFile) {
-        Path file = keyFile.toString().endsWith(".pub") ? keyFile : Path.of(keyFile + ".pub");
-        try {
-            String[] words =
-                    Files.readString(file, StandardCharsets.ISO_8859_1).strip().split("\\s+");
-            return words.length < 2 ? List.of() : List.of(HostKey.of(words[1]));
-        } catch (IOException | IllegalArgumentException none) {
-            return List.of();
+    @Override
+    public Map.Entry<String, byte[]> sign(SessionContext context, PublicKey key, String algorithm, byte[] data)
+            throws IOException {
+        if (!(key instanceof OpenSshCertificate certificate)) {
+            return super.sign(context, key, algorithm, data);
         }
+        Map.Entry<String, byte[]> signature = held.contains(HostKey.of(key))
+                ? super.sign(context, key, algorithm, data)
+                : super.sign(
+                        context, certificate.getCertPubKey(), KeyUtils.getSignatureAlgorithm(algorithm, key), data);
+        // The agent names the algorithm of the plain key, and the library expects that of the certificate.
+        return Map.entry(algorithm, signature.getValue());
     }
 
     @Override

@@ -23,7 +23,7 @@ record Agents(SshPrompt prompt) implements SshAgentFactory {
             return null;
         }
         try {
-            return Agent.connect(target.agent().get(), target);
+            return Agent.connect(target.agent().get(), (HostSession) session);
         } catch (IOException e) {
             prompt.warn(LocalizedMessage.of(SshMessage.NO_AGENT, target.agent().get(), FileFailure.reason(e)));
             return null;

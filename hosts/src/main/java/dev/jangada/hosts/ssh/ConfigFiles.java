@@ -1,142 +1,139 @@
 package dev.jangada.hosts.ssh;
 
 import dev.jangada.files.UserText;
+import dev.jangada.hosts.ssh.MatchCriteria.Result;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads OpenSSH's configuration files for one host, with {@code Host}, {@code Match} and {@code Include}. A condition that
- * only a program could decide ({@code Match exec}) counts as not met, because no program is run.
+ * Reads OpenSSH's configuration files for one host, with {@code Host}, {@code Match} and {@code Include}. No program is run, so the options
+ * of a block with {@code Match exec} are recorded as undecided instead of being applied.
  *
  * <p>Source: ssh_config(5); compared with {@code ssh -G}.
  */
 final class ConfigFiles {
 
-    private static final int LARGEST = 1 << 20;
-    private static final int DEEPEST = 16;
+    private static final int MAX_FILE_SIZE = 1 << 20;
+    private static final int MAX_INCLUDE_DEPTH = 16;
+
+    /**
+     * A configuration file.
+     *
+     * @param includeFolder where the relative paths of its {@code Include} lines start
+     */
+    record Source(Path file, Path includeFolder) {}
 
     private final SshOptions options;
     private final SshUser user;
-    private final String host;
+    private final String originalHost;
+    private boolean needsFinalPass;
+
+    /** The host name after the first pass, which later lines cannot change; empty during the first pass. */
+    private Optional<String> finalHost = Optional.empty();
 
     /**
      * Prepares reading.
      *
      * @param options receives the options
-     * @param host the name as the user typed it
+     * @param originalHost the name as the user typed it
      */
-    ConfigFiles(SshOptions options, SshUser user, String host) {
+    ConfigFiles(SshOptions options, SshUser user, String originalHost) {
         this.options = options;
         this.user = user;
-        this.host = host;
+        this.originalHost = originalHost;
     }
 
-    /** Reads a file if it exists; {@code folder} is where relative names of included files begin. */
-    void read(Path file, Path folder) {
-        if (Files.exists(file)) {
-            read(file, folder, true, 0);
+    /** Reads the files that exist, twice if {@code ssh} would. Returns the host name to connect to. */
+    String read(List<Source> sources) {
+        sources.forEach(source -> read(source.file(), source.includeFolder(), Result.YES, 0));
+        String host = host();
+        if (needsFinalPass
+                || options.is("canonicalizehostname", "yes")
+                || options.is("canonicalizehostname", "always")) {
+            finalHost = Optional.of(host.toLowerCase(Locale.ROOT));
+            sources.forEach(source -> read(source.file(), source.includeFolder(), Result.YES, 0));
         }
+        return host;
     }
 
-    private void read(Path file, Path folder, boolean outerApplies, int depth) {
-        List<String> lines;
-        try {
-            lines = UserText.read(file, LARGEST, ExitCode.USAGE).lines().toList();
-        } catch (NoSuchFileException goneMeanwhile) {
-            return;
-        } catch (IOException e) {
-            throw new Problem(e, ExitCode.FAILED, SshMessage.CONFIG_UNREADABLE, file, FileFailure.reason(e));
-        }
-        boolean applies = outerApplies;
+    private String host() {
+        return finalHost.orElseGet(() -> options.text("hostname")
+                .map(text -> user.expand(text, Map.of("h", originalHost)))
+                .orElse(originalHost));
+    }
+
+    private void read(Path file, Path folder, Result outer, int depth) {
+        List<String> lines = lines(file);
+        Result applies = outer;
         for (int i = 0; i < lines.size(); i++) {
             Optional<ConfigLine> parsed = ConfigLine.of(lines.get(i));
             if (parsed.isEmpty()) {
                 continue;
             }
-            ConfigLine line = parsed.get();
-            switch (line.keyword()) {
-                case "host" -> applies = outerApplies && NamePattern.matches(host, line.words());
-                case "match" -> applies = outerApplies && isMet(line.words());
+            List<String> words = parsed.get().words();
+            String where = file + ":" + (i + 1);
+            switch (parsed.get().keyword()) {
+                case "host" ->
+                    applies = outer.and(Result.of(NamePattern.matches(finalHost.orElse(originalHost), words)));
+                case "match" -> applies = outer.and(match(words));
                 case "include" -> {
-                    if (applies && depth < DEEPEST) {
-                        for (Path included : included(line.words(), folder)) {
-                            read(included, folder, true, depth + 1);
-                        }
+                    if (depth == MAX_INCLUDE_DEPTH) {
+                        throw new Problem(ExitCode.USAGE, SshMessage.INCLUDE_LOOP, where);
+                    }
+                    // Also in a block that does not apply: a "Match final" in there still causes the second pass.
+                    for (Path included : included(words, folder)) {
+                        read(included, folder, applies, depth + 1);
                     }
                 }
                 default -> {
-                    if (applies) {
-                        options.add(line.keyword(), line.words(), file + ":" + (i + 1));
+                    if (applies == Result.YES) {
+                        options.add(parsed.get().keyword(), words, where);
+                    } else if (applies == Result.UNKNOWN) {
+                        options.addUndecided(parsed.get().keyword(), where);
                     }
                 }
             }
         }
     }
 
-    /** Whether all conditions of a {@code Match} are met. They can also be written as {@code host=NAME}. */
-    private boolean isMet(List<String> conditions) {
-        Iterator<String> words = conditions.stream()
-                .flatMap(word -> Arrays.stream(word.split("=", 2)))
-                .iterator();
-        while (words.hasNext()) {
-            String condition = words.next().toLowerCase(Locale.ROOT);
-            if (condition.equals("all")) {
-                continue;
-            }
-            boolean isNegated = condition.startsWith("!");
-            Optional<String> subject = subject(isNegated ? condition.substring(1) : condition);
-            if (subject.isEmpty()
-                    || !words.hasNext()
-                    || NamePattern.matches(subject.get(), List.of(words.next().split(","))) == isNegated) {
-                return false;
-            }
+    private static List<String> lines(Path file) {
+        try {
+            return UserText.read(file, MAX_FILE_SIZE, ExitCode.USAGE).lines().toList();
+        } catch (NoSuchFileException absent) {
+            return List.of();
+        } catch (IOException e) {
+            throw new Problem(e, ExitCode.FAILED, SshMessage.CONFIG_UNREADABLE, file, FileFailure.reason(e));
         }
-        return true;
     }
 
-    /** What a condition compares; empty if it is another kind of condition. */
-    private Optional<String> subject(String condition) {
-        return switch (condition) {
-            case "host" ->
-                Optional.of(options.text("hostname")
-                        .map(text -> text.replace("%h", host))
-                        .orElse(host));
-            case "originalhost" -> Optional.of(host);
-            case "user" -> Optional.of(options.text("user").orElse(user.name()));
-            case "localuser" -> Optional.of(user.name());
-            default -> Optional.empty();
-        };
+    private Result match(List<String> criteria) {
+        needsFinalPass |= criteria.stream().anyMatch("final"::equalsIgnoreCase);
+        String tag = options.text("tag").orElse("");
+        return new MatchCriteria(host(), originalHost, remoteUser(), user.name(), tag, finalHost.isPresent())
+                .evaluate(criteria);
+    }
+
+    private String remoteUser() {
+        return options.text("user").orElse(user.name());
     }
 
     private List<Path> included(List<String> patterns, Path folder) {
         var files = new ArrayList<Path>();
         for (String pattern : patterns) {
-            Path whole = folder.resolve(user.path(pattern, Map.of()));
-            Path parent = whole.getParent();
-            Path name = whole.getFileName();
-            if (parent == null || name == null || !Files.isDirectory(parent)) {
-                continue;
-            }
-            try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, name.toString())) {
-                var sorted = new ArrayList<Path>();
-                found.forEach(sorted::add);
-                sorted.sort(null);
-                files.addAll(sorted);
+            Path whole = folder.resolve(user.path(pattern, options.tokens(originalHost, host(), remoteUser())));
+            try {
+                files.addAll(IncludeGlob.files(whole));
             } catch (IOException e) {
-                throw new Problem(e, ExitCode.FAILED, SshMessage.CONFIG_UNREADABLE, parent, FileFailure.reason(e));
+                throw new Problem(e, ExitCode.FAILED, SshMessage.CONFIG_UNREADABLE, whole, FileFailure.reason(e));
             }
         }
         return files;

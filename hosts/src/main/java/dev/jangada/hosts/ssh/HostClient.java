@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.apache.sshd.client.ClientBuilder;
 import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.auth.keyboard.UserAuthKeyboardInteractiveFactory;
 import org.apache.sshd.client.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.client.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
@@ -40,7 +41,12 @@ final class HostClient extends SshClient {
                 .serverKeyVerifier((session, address, key) -> false)
                 .build();
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
-        client.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE, UserAuthPasswordFactory.INSTANCE));
+        client.setUserAuthFactories(List.of(
+                UserAuthPublicKeyFactory.INSTANCE,
+                UserAuthPasswordFactory.INSTANCE,
+                UserAuthKeyboardInteractiveFactory.INSTANCE));
+        CoreModuleProperties.PASSWORD_PROMPTS.set(client, 1);
+        client.setKeyExchangeFactories(CertificateCheckingKex.replace(client.getKeyExchangeFactories()));
         client.setSignatureFactories(client.getSignatureFactories().stream()
                 .filter(signature -> !signature.getName().matches("ssh-(rsa|dss).*"))
                 .toList());

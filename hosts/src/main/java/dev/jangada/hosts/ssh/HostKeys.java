@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 
 /**
@@ -42,6 +43,9 @@ final class HostKeys {
     /** Keys that were accepted and could not be written to a file. */
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
 
+    /** The hosts whose certificate did not identify them, by their name in {@code known_hosts}. */
+    private final Set<String> withoutCertificate = ConcurrentHashMap.newKeySet();
+
     /**
      * Prepares checks.
      *
@@ -52,13 +56,22 @@ final class HostKeys {
         this.given = given;
     }
 
-    /** Judges a key without asking anybody. One that the user gave is remembered: Ansible and ssh have no option for it. */
-    Verdict verdict(SshTarget target, PublicKey shown) {
-        HostKey key = HostKey.of(shown);
-        List<Line> lines = known(target);
-        Verdict verdict = shown instanceof OpenSshCertificate certificate
-                ? certified(lines, certificate)
-                : plain(lines, key, accepted.contains(target.knownName() + " " + key));
+    /**
+     * Judges a key without asking anybody. One that the user gave is remembered: Ansible and ssh have no option for it.
+     *
+     * @param isValidCertificate whether the key is a certificate that is valid for this host, whoever has signed it
+     */
+    Verdict verdict(SshTarget target, PublicKey shown, boolean isValidCertificate) {
+        HostKey key = HostKey.plain(shown);
+        KnownHosts known = known(target);
+        Verdict verdict = accepted.contains(target.knownName() + " " + key)
+                ? Verdict.RIGHT
+                : verdict(known.of(target.knownName()), shown, isValidCertificate);
+        if (verdict == Verdict.UNKNOWN) {
+            // As ssh does. Another key under the name without a port is no alarm: port 22 may lead to another machine.
+            Verdict withoutPort = verdict(known.of(target.hostKeyName()), shown, isValidCertificate);
+            verdict = withoutPort == Verdict.CHANGED ? Verdict.UNKNOWN : withoutPort;
+        }
         Optional<String> fingerprint = given(target);
         if (fingerprint.isEmpty() || verdict == Verdict.CHANGED || verdict == Verdict.REVOKED) {
             return verdict;
@@ -77,25 +90,29 @@ final class HostKeys {
         return Verdict.RIGHT;
     }
 
-    private static Verdict plain(List<Line> lines, HostKey key, boolean isAccepted) {
+    private static Verdict verdict(List<Line> lines, PublicKey shown, boolean isValidCertificate) {
+        HostKey key = HostKey.plain(shown);
         if (isRevoked(lines, key)) {
             return Verdict.REVOKED;
         }
+        if (shown instanceof OpenSshCertificate certificate) {
+            if (isRevoked(lines, HostKey.of(certificate.getCaPubKey()))) {
+                return Verdict.REVOKED;
+            }
+            if (isValidCertificate && isAuthorityKnown(lines, certificate)) {
+                return Verdict.RIGHT;
+            }
+        }
         List<Line> keys = lines.stream().filter(line -> line.marker().isEmpty()).toList();
-        if (isAccepted || keys.stream().anyMatch(line -> line.key().equals(key))) {
+        if (keys.stream().anyMatch(line -> line.key().equals(key))) {
             return Verdict.RIGHT;
         }
         return keys.isEmpty() ? Verdict.UNKNOWN : Verdict.CHANGED;
     }
 
-    private static Verdict certified(List<Line> lines, OpenSshCertificate certificate) {
+    private static boolean isAuthorityKnown(List<Line> lines, OpenSshCertificate certificate) {
         HostKey authority = HostKey.of(certificate.getCaPubKey());
-        if (isRevoked(lines, authority) || isRevoked(lines, HostKey.of(certificate.getCertPubKey()))) {
-            return Verdict.REVOKED;
-        }
-        return lines.stream().anyMatch(line -> line.isAuthority() && line.key().equals(authority))
-                ? Verdict.RIGHT
-                : Verdict.CHANGED;
+        return lines.stream().anyMatch(line -> line.isAuthority() && line.key().equals(authority));
     }
 
     private static boolean isRevoked(List<Line> lines, HostKey key) {
@@ -104,12 +121,23 @@ final class HostKeys {
 
     /** Whether a key is known for a host, or was given. */
     boolean isKnown(SshTarget target) {
-        return given(target).isPresent() || known(target).stream().anyMatch(line -> !line.isRevoked());
+        return given(target).isPresent()
+                || known(target).of(target.knownName()).stream().anyMatch(line -> !line.isRevoked());
     }
 
-    private static List<Line> known(SshTarget target) {
+    /** The lines that can identify a host: those with its port, and unless they have a plain key, those without. */
+    private static List<Line> candidates(SshTarget target) {
+        KnownHosts known = known(target);
+        List<Line> lines = known.of(target.knownName());
+        return lines.stream().anyMatch(line -> line.marker().isEmpty())
+                ? lines
+                : Stream.concat(lines.stream(), known.of(target.hostKeyName()).stream())
+                        .toList();
+    }
+
+    private static KnownHosts known(SshTarget target) {
         try {
-            return KnownHosts.read(target.knownHosts()).of(target.knownName());
+            return KnownHosts.read(target.knownHosts());
         } catch (IOException e) {
             throw new Problem(e, ExitCode.FAILED, SshMessage.KNOWN_HOSTS_UNREADABLE, FileFailure.reason(e));
         }
@@ -124,8 +152,9 @@ final class HostKeys {
      * Certificates are of use only if their authority is known.
      */
     List<String> preferred(SshTarget target, List<String> algorithms) {
-        List<Line> lines = known(target);
-        boolean hasAuthority = lines.stream().anyMatch(Line::isAuthority);
+        List<Line> lines = candidates(target);
+        boolean hasAuthority = !withoutCertificate.contains(target.knownName())
+                && lines.stream().anyMatch(Line::isAuthority);
         Set<String> types = Set.copyOf(lines.stream()
                 .filter(line -> line.marker().isEmpty())
                 .map(line -> line.key().type())
@@ -143,9 +172,19 @@ final class HostKeys {
      * @throws Problem if the key is not accepted
      */
     synchronized void accept(SshTarget target, PublicKey shown, Verdict verdict) {
-        HostKey key = HostKey.of(shown);
+        HostKey key = HostKey.plain(shown);
+        if (shown instanceof OpenSshCertificate certificate
+                && (verdict == Verdict.UNKNOWN || verdict == Verdict.CHANGED)) {
+            prompt.warn(
+                    Certificates.hostWarning(certificate, target, isAuthorityKnown(candidates(target), certificate)));
+            if (verdict == Verdict.CHANGED) {
+                // The known key may be another one of the host's keys, so the next attempt asks for that.
+                withoutCertificate.add(target.knownName());
+                return;
+            }
+        }
         // Another thread may have asked meanwhile.
-        Verdict now = verdict == Verdict.UNKNOWN ? verdict(target, shown) : verdict;
+        Verdict now = verdict == Verdict.UNKNOWN ? verdict(target, shown, false) : verdict;
         switch (now) {
             case RIGHT -> {
                 return;
@@ -155,7 +194,11 @@ final class HostKeys {
                         SshMessage.HOST_KEY_CHANGED,
                         target,
                         key,
-                        known(target).stream().map(Line::where).findFirst().orElse(""));
+                        candidates(target).stream()
+                                .filter(line -> line.marker().isEmpty())
+                                .map(Line::where)
+                                .findFirst()
+                                .orElse(""));
             case REVOKED -> throw refused(SshMessage.HOST_KEY_REVOKED, target, key);
             case NOT_AS_GIVEN -> throw refused(SshMessage.HOST_KEY_NOT_AS_GIVEN, target, key);
             case UNKNOWN -> {

@@ -6,11 +6,13 @@ import java.net.SocketAddress;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.client.ClientFactoryManager;
 import org.apache.sshd.client.session.ClientSessionImpl;
 import org.apache.sshd.common.AttributeRepository;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
 import org.apache.sshd.common.FactoryManager;
+import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.io.IoSession;
 import org.apache.sshd.common.session.Session;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +25,15 @@ final class HostSession extends ClientSessionImpl {
 
     private final HostKeys hostKeys;
     private volatile @Nullable PublicKey shown;
+    private volatile @Nullable OpenSshCertificate validCertificate;
+    private final List<OpenSshCertificate> userCertificates = new CopyOnWriteArrayList<>();
     private volatile Verdict verdict = Verdict.UNKNOWN;
 
     HostSession(ClientFactoryManager client, IoSession socket, HostKeys hostKeys) throws Exception {
         super(client, socket);
         this.hostKeys = hostKeys;
         setServerKeyVerifier((session, address, key) -> {
-            verdict = hostKeys.verdict(target(), key);
+            verdict = hostKeys.verdict(target(), key, key.equals(validCertificate));
             shown = key;
             return verdict == Verdict.RIGHT;
         });
@@ -42,6 +46,23 @@ final class HostSession extends ClientSessionImpl {
     SshTarget target() {
         AttributeRepository context = Objects.requireNonNull(getConnectionContext());
         return Objects.requireNonNull(context.getAttribute(TARGET));
+    }
+
+    /** Records that signature, validity period and principals of the host's certificate are right. Its CA may still be unknown. */
+    void setValidCertificate(OpenSshCertificate certificate) {
+        validCertificate = certificate;
+    }
+
+    /** Records a key that is offered to the host, to explain a failed login. */
+    void noteIdentity(PublicKey key) {
+        if (key instanceof OpenSshCertificate certificate) {
+            userCertificates.add(certificate);
+        }
+    }
+
+    /** The user certificates that were available for the login. */
+    List<OpenSshCertificate> userCertificates() {
+        return List.copyOf(userCertificates);
     }
 
     /** The key that was refused; nothing if the connection failed for another reason. */
@@ -62,9 +83,9 @@ final class HostSession extends ClientSessionImpl {
         return String.join(",", hostKeys.preferred(target(), algorithms));
     }
 
-    /** The host's own address, also if the connection goes through another host: certificates are for it. */
+    /** The name that the library looks for in a host certificate, also if the connection goes through a jump host. */
     @Override
     public SocketAddress getConnectAddress() {
-        return InetSocketAddress.createUnresolved(target().host(), target().port());
+        return InetSocketAddress.createUnresolved(target().hostKeyName(), target().port());
     }
 }

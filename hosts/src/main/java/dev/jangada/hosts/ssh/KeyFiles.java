@@ -40,9 +40,23 @@ final class KeyFiles {
         this.prompt = prompt;
     }
 
-    /** The keys that can be used without asking. */
+    /** The keys that can be used without asking; first those with a certificate. */
     synchronized List<KeyPair> ready(SshTarget target) {
-        return target.keyFiles().stream().flatMap(this::ready).toList();
+        List<KeyPair> keys = target.keyFiles().stream()
+                .filter(file -> target.agent().isEmpty() || !selectsAgentKey(file))
+                .flatMap(this::ready)
+                .toList();
+        Stream<KeyPair> certified = PublicKeyFiles.certificates(target).stream()
+                .flatMap(certificate -> keys.stream()
+                        .filter(key -> HostKey.of(key.getPublic()).equals(HostKey.plain(certificate)))
+                        .map(key -> new KeyPair(certificate, key.getPrivate())));
+        return Stream.concat(certified, keys.stream()).toList();
+    }
+
+    /** A public key, named with or without {@code .pub}, only selects a key of the agent. */
+    private static boolean selectsAgentKey(Path file) {
+        return PublicKeyFiles.read(Files.exists(file) ? file : Path.of(file + ".pub"))
+                .isPresent();
     }
 
     private Stream<KeyPair> ready(Path file) {
@@ -53,6 +67,10 @@ final class KeyFiles {
     }
 
     private void load(Path file) {
+        if (PublicKeyFiles.read(file).isPresent()) {
+            refuse(file, LocalizedMessage.of(SshMessage.PUBLIC_KEY_WITHOUT_AGENT, file));
+            return;
+        }
         try {
             if (OwnFiles.canOthersUse(file)) {
                 refuse(file, LocalizedMessage.of(SshMessage.KEY_OPEN, file));

@@ -32,6 +32,11 @@ final class OneAtATime implements SshPrompt {
     }
 
     @Override
+    public synchronized Optional<String> loginAnswer(String host, String user, String question) {
+        return prompt.loginAnswer(host, user, question);
+    }
+
+    @Override
     public synchronized void warn(LocalizedMessage message) {
         if (shown.add(message.toString())) {
             prompt.warn(message);

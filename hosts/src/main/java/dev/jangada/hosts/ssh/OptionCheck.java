@@ -24,12 +24,37 @@ final class OptionCheck {
     private static final Map<String, Pattern> MISSING = Map.of(
             "BindAddress", Pattern.compile(".+"),
             "BindInterface", Pattern.compile(".+"),
-            "CanonicalizeHostname", Pattern.compile("yes|always", Pattern.CASE_INSENSITIVE),
-            "CertificateFile", Pattern.compile("(?!none$).+"),
             "KnownHostsCommand", Pattern.compile("(?!none$).+"),
             "PKCS11Provider", Pattern.compile("(?!none$).+"));
 
+    /** Options that decide which host is reached, and as whom. */
+    private static final List<String> DESTINATION =
+            List.of("HostName", "Port", "User", "ProxyJump", "ProxyCommand", "Tag");
+
+    /** Options that decide whether the login succeeds. */
+    private static final List<String> CREDENTIALS =
+            List.of("IdentityFile", "CertificateFile", "IdentityAgent", "HostKeyAlias", "UserKnownHostsFile");
+
     private OptionCheck() {}
+
+    /** What a user must know in any case, because {@code ssh} may reach another host or account than Jangada does. */
+    static List<LocalizedMessage> warnings(SshOptions options, String host) {
+        var warnings = new ArrayList<>(undecided(options, DESTINATION));
+        boolean isAddress = host.matches("[0-9.]+|.*:.*");
+        options.value("CanonicalizeHostname")
+                .filter(value -> !isAddress && value.text().matches("(?i)yes|always"))
+                .flatMap(_ -> options.value("CanonicalDomains"))
+                .ifPresent(
+                        value -> warnings.add(LocalizedMessage.of(SshMessage.CANONICAL_DOMAINS, value.where(), host)));
+        return warnings;
+    }
+
+    private static List<LocalizedMessage> undecided(SshOptions options, List<String> names) {
+        return names.stream()
+                .flatMap(name -> options.undecided(name).stream()
+                        .map(where -> LocalizedMessage.of(SshMessage.UNDECIDED_MATCH, where, name)))
+                .toList();
+    }
 
     /**
      * Checks the options of a host.
@@ -43,7 +68,7 @@ final class OptionCheck {
                 .ifPresent(value -> {
                     throw new Problem(ExitCode.USAGE, SshMessage.REVOKED_KEYS, value.where());
                 });
-        var notes = new ArrayList<LocalizedMessage>();
+        var notes = new ArrayList<>(undecided(options, CREDENTIALS));
         add(notes, options, UNSAFE, SshMessage.UNSAFE_OPTION);
         add(notes, options, MISSING, SshMessage.IGNORED_OPTION);
         return notes;

@@ -1,7 +1,6 @@
 package dev.jangada.hosts.ssh;
 
 import dev.jangada.hosts.Command;
-import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.HostsMessage;
 import dev.jangada.problem.ExitCode;
@@ -76,8 +75,7 @@ final class RemoteProcess {
         String mark = "begins-" + UUID.randomUUID() + ":";
         ChannelExec channel;
         try {
-            channel = session.createExecChannel(
-                    "printf %s " + mark + "; printf %s " + mark + " >&2; exec " + CommandLine.of(words));
+            channel = session.createExecChannel(LoginShell.line(words, mark));
             channel.open().verify(OPENING);
         } catch (IOException | IllegalStateException e) {
             // The library calls it an illegal state if the connection is closing.
@@ -231,7 +229,7 @@ final class RemoteProcess {
                 return;
             }
             try {
-                output.write(beforeOutput.after(buffer, count));
+                output.write(dialog.commandOutput(beforeOutput.after(buffer, count)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

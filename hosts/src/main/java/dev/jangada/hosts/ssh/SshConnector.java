@@ -50,7 +50,7 @@ public final class SshConnector implements AutoCloseable {
      * @throws Problem with host and reason: no answer, a wrong or unknown host key, or no key that the host accepts
      */
     public ConnectedHost connect(Host host) {
-        SshTarget target = targets.of(host);
+        SshTarget target = target(host);
         var command = new SshCommand(
                 SshCommands.of(host, bastion).words(), target.user().equals("root"));
         return new SshHost(sessions.connect(target, host.password()), command, host.become(), prompt);
@@ -62,8 +62,14 @@ public final class SshConnector implements AutoCloseable {
      * @throws Problem if an option of OpenSSH cannot be followed
      */
     public SshLogin login(Host host) {
-        SshTarget target = targets.of(host);
+        SshTarget target = target(host);
         return new SshLogin(target.user(), target.address(), sessions.isKeyKnown(target));
+    }
+
+    private SshTarget target(Host host) {
+        SshTarget target = targets.of(host);
+        target.allWarnings().forEach(prompt::warn);
+        return target;
     }
 
     /**

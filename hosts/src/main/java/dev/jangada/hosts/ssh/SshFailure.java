@@ -7,6 +7,7 @@ import java.net.NoRouteToHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -47,11 +48,19 @@ final class SshFailure {
                 .orElseGet(() -> problem(target, limit, failure));
     }
 
+    /** The problem if a host has accepted nothing that was offered. */
+    static Problem notAccepted(SshTarget target, LoginAnswers answers, Exception failure) {
+        Optional<String> question = answers.unanswered().stream()
+                .filter(prompt -> !prompt.equals(LoginAnswers.PASSWORD_METHOD))
+                .findFirst();
+        SshMessage message = question.isPresent()
+                ? SshMessage.LOGIN_NEEDS_ANSWER
+                : answers.isAnswerSent() ? SshMessage.PASSWORD_NOT_ACCEPTED : SshMessage.NOT_ACCEPTED;
+        return new Problem(
+                failure, ExitCode.FAILED, message, target.name(), target.address(), target.user(), question.orElse(""));
+    }
+
     private static Problem problem(SshTarget target, Duration limit, Exception failure) {
-        if (isNotAccepted(failure)) {
-            return new Problem(
-                    failure, ExitCode.FAILED, SshMessage.NOT_ACCEPTED, target.name(), target.address(), target.user());
-        }
         SshMessage reason = causes(failure)
                 .map(SshFailure::reason)
                 .filter(found -> found != SshMessage.BROKEN_OFF)

@@ -52,7 +52,7 @@ public enum SshMessage implements Message {
     SUDO_NOT_ALLOWED,
     /** The inventory wants another way to root: name, method, user. */
     BECOME_OTHER,
-    /** sudo asks and nobody knows the password: name, user. */
+    /** sudo refuses without a password, and nobody knows it: name, user, what sudo says. */
     SUDO_NEEDS_PASSWORD,
     /** sudo refuses the password: name, user. */
     SUDO_WRONG_PASSWORD,
@@ -81,5 +81,37 @@ public enum SshMessage implements Message {
     /** An option that would turn off the check of host keys: where, option. */
     UNSAFE_OPTION,
     /** An option that is not followed: where, option. */
-    IGNORED_OPTION
+    IGNORED_OPTION,
+    /** A keyboard-interactive prompt has no answer: name, address, user, prompt. */
+    LOGIN_NEEDS_ANSWER,
+    /** A host refuses a password or code: name, address, user. */
+    PASSWORD_NOT_ACCEPTED,
+    /** A user certificate did not help: its ID, host, reason. */
+    USER_CERTIFICATE,
+    /** A host certificate does not identify its host: name, reason. */
+    HOST_CERTIFICATE,
+    /** Reason: time. */
+    CERTIFICATE_EXPIRED,
+    /** Reason: its validity starts later. */
+    CERTIFICATE_NOT_YET_VALID,
+    /** Reason: the host refuses it: principals. */
+    CERTIFICATE_REJECTED,
+    /** Reason: principals, the expected name. */
+    CERTIFICATE_OTHER_NAME,
+    /** Reason: the CA's key. */
+    CERTIFICATE_OTHER_AUTHORITY,
+    /** Reason: anything else. */
+    CERTIFICATE_INVALID,
+    /** sudo is not installed: name, user. */
+    SUDO_MISSING,
+    /** sudoers has requiretty: name, user. */
+    SUDO_REQUIRES_TTY,
+    /** Includes are nested too deeply: where. */
+    INCLUDE_LOOP,
+    /** An option under a Match that cannot be evaluated: where, option. */
+    UNDECIDED_MATCH,
+    /** CanonicalDomains is set: where, host. */
+    CANONICAL_DOMAINS,
+    /** IdentityFile names a public key, and there is no agent: file. */
+    PUBLIC_KEY_WITHOUT_AGENT
 }

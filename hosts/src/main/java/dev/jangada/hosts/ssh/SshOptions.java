@@ -33,6 +33,7 @@ final class SshOptions {
     }
 
     private final Map<String, List<Value>> values = new LinkedHashMap<>();
+    private final Map<String, String> undecided = new LinkedHashMap<>();
 
     /** Sets an option, unless it has a value already. */
     void add(String name, List<String> words, String where) {
@@ -43,6 +44,35 @@ final class SshOptions {
         if (known.isEmpty() || ADDED.contains(name.toLowerCase(Locale.ROOT))) {
             known.add(new Value(words, where));
         }
+    }
+
+    /** Records an option in a block of which only {@code ssh} can tell whether it applies, unless it could not take effect. */
+    void addUndecided(String name, String where) {
+        if (all(name).isEmpty() || ADDED.contains(name)) {
+            undecided.putIfAbsent(name, where);
+        }
+    }
+
+    /** Where an undecided option is set; empty if there is none. */
+    Optional<String> undecided(String name) {
+        return Optional.ofNullable(undecided.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** The values of {@code %h} and the other tokens that depend on the host. Source: ssh_config(5), TOKENS. */
+    Map<String, String> tokens(String originalHost, String host, String user) {
+        return Map.of(
+                "h",
+                host,
+                "n",
+                originalHost,
+                "r",
+                user,
+                "p",
+                text("port").orElse(Integer.toString(SshTargets.USUAL_PORT)),
+                "k",
+                text("hostkeyalias").orElse(originalHost),
+                "j",
+                text("proxyjump").orElse(""));
     }
 
     /** Sets an option from {@code Name=value} or {@code Name value}. */

@@ -24,6 +24,15 @@ public interface SshPrompt {
     /** The password that {@code sudo} asks for; empty if nobody knows it. */
     Optional<String> sudoPassword(String host, String user);
 
+    /**
+     * The answer to a prompt of the SSH login, such as a password or a one-time code; empty if nobody knows it.
+     *
+     * @param question the host's prompt, made printable; empty if the host asks for the password without one
+     */
+    default Optional<String> loginAnswer(String host, String user, String question) {
+        return Optional.empty();
+    }
+
     /** Shows a warning. */
     void warn(LocalizedMessage message);
 

@@ -3,10 +3,13 @@ package dev.jangada.hosts.ssh;
 import dev.jangada.hosts.inventory.HostValue;
 import java.io.Closeable;
 import java.io.IOException;
+import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.sshd.client.config.hosts.HostConfigEntry;
 import org.apache.sshd.client.session.forward.ExplicitPortForwardingTracker;
@@ -20,12 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class SshSessions implements AutoCloseable {
 
+    /** Ends a login in which the host asks something else each time. */
+    private static final int MAX_QUESTIONS = 5;
+
     private final SshPrompt prompt;
     private final HostKeys hostKeys;
     private final KeyFiles keyFiles;
     private final Duration limit;
     private final HostClient client;
     private final Map<SshTarget, Jump> jumps = new ConcurrentHashMap<>();
+
+    /** The passwords that hosts have accepted, by prompt, so that a second connection does not ask again. */
+    private final Map<SshTarget, Map<String, String>> typedPasswords = new ConcurrentHashMap<>();
 
     SshSessions(SshPrompt prompt, Map<String, String> fingerprints, Duration limit) {
         this.prompt = prompt;
@@ -42,11 +51,15 @@ final class SshSessions implements AutoCloseable {
 
     /** Connects and authenticates. */
     HostSession connect(SshTarget target, HostValue password) {
+        var typed = new HashMap<>(typedPasswords.getOrDefault(target, Map.of()));
         while (true) {
             HostSession session = null;
+            var answers = new LoginAnswers(password, typed);
             try (Route route = route(target)) {
                 session = open(target, route);
-                authenticate(session, password);
+                authenticate(session, answers);
+                typed.keySet().removeIf(question -> !LoginAnswers.isForPassword(question));
+                typedPasswords.put(target, Map.copyOf(typed));
                 return session;
             } catch (IOException | RuntimeException e) {
                 if (session != null) {
@@ -57,12 +70,33 @@ final class SshSessions implements AutoCloseable {
                         continue;
                     }
                 }
-                if (!SshFailure.isNotAccepted(e) || !keyFiles.unlock(target)) {
+                if (session == null || !SshFailure.isNotAccepted(e)) {
                     target.notes().forEach(prompt::warn);
                     throw SshFailure.of(target, limit, e);
                 }
+                if (!keyFiles.unlock(target) && !ask(target, answers.unanswered(), typed)) {
+                    target.notes().forEach(prompt::warn);
+                    session.userCertificates()
+                            .forEach(certificate -> prompt.warn(Certificates.userWarning(certificate, target)));
+                    throw SshFailure.notAccepted(target, answers, e);
+                }
             }
         }
+    }
+
+    /** Asks the user what the host has asked. Returns whether there are new answers for all of it. */
+    private boolean ask(SshTarget target, List<String> questions, Map<String, String> typed) {
+        if (target.isBatchMode() || questions.isEmpty() || typed.size() + questions.size() > MAX_QUESTIONS) {
+            return false;
+        }
+        for (String question : questions) {
+            Optional<String> answer = prompt.loginAnswer(target.name(), target.user(), question);
+            if (answer.isEmpty()) {
+                return false;
+            }
+            typed.put(question, answer.get());
+        }
+        return true;
     }
 
     private HostSession open(SshTarget target, Route route) throws IOException {
@@ -72,11 +106,12 @@ final class SshSessions implements AutoCloseable {
                 .getSession();
     }
 
-    private void authenticate(HostSession session, HostValue password) throws IOException {
-        keyFiles.ready(session.target()).forEach(session::addPublicKeyIdentity);
-        // Read only if the host wants it: only Ansible may be able to.
-        session.setPasswordIdentityProvider(
-                context -> password.get().map(List::of).orElse(List.of()));
+    private void authenticate(HostSession session, LoginAnswers answers) throws IOException {
+        for (KeyPair key : keyFiles.ready(session.target())) {
+            session.addPublicKeyIdentity(key);
+            session.noteIdentity(key.getPublic());
+        }
+        session.setUserInteraction(answers);
         session.auth().verify(limit);
     }
 

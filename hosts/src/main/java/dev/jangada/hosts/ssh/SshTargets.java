@@ -7,7 +7,6 @@ import dev.jangada.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,52 +66,57 @@ final class SshTargets {
         if (hops > MOST_HOPS) {
             throw new Problem(ExitCode.USAGE, SshMessage.JUMP_LOOP, address);
         }
-        readConfiguration(address, options, configFile);
-        String host = person.expand(options.text("hostname").orElse(address), Map.of("h", address));
+        String host = new ConfigFiles(options, person, address).read(configSources(configFile));
         String user = options.text("user").orElse(person.name());
         int port = port(options.value("port"));
         check(host);
         check(user);
-        Map<String, String> tokens =
-                new HashMap<>(Map.of("h", host, "n", address, "p", Integer.toString(port), "r", user));
-        tokens.put("k", options.text("hostkeyalias").orElse(address));
+        Map<String, String> tokens = options.tokens(address, host, user);
         return new SshTarget(
                 name,
                 host,
                 port,
                 user,
                 keyFiles(options, tokens),
+                paths(options.all("certificatefile"), tokens),
                 options.is("identitiesonly", "yes"),
                 agent(options, tokens),
                 knownHosts(options, tokens),
-                options.text("hostkeyalias").orElseGet(() -> port == USUAL_PORT ? host : "[" + host + "]:" + port),
+                options.text("hostkeyalias"),
                 options.is("hashknownhosts", "yes"),
                 !options.is("stricthostkeychecking", "yes"),
+                options.is("batchmode", "yes")
+                        || options.is("passwordauthentication", "no")
+                                && options.is("kbdinteractiveauthentication", "no")
+                        || options.is("preferredauthentications", "publickey"),
+                OptionCheck.warnings(options, host),
                 OptionCheck.notes(options),
                 options.first("proxyjump", "proxycommand").isEmpty()
                         ? usualWay
                         : jump(options, tokens, configFile, hops));
     }
 
-    private void readConfiguration(String address, SshOptions options, Optional<String> configFile) {
-        var files = new ConfigFiles(options, person, address);
-        Path folder = person.file("config").resolveSibling("");
-        if (configFile.isPresent()) {
-            if (!configFile.get().equalsIgnoreCase("none")) {
-                Path file = person.path(configFile.get(), Map.of());
-                if (!Files.exists(file)) {
-                    throw new Problem(ExitCode.USAGE, SshMessage.NO_CONFIG, file);
-                }
-                files.read(file, folder);
-            }
-            return;
-        }
+    private List<ConfigFiles.Source> configSources(Optional<String> configFile) {
         Path own = person.file("config");
-        if (OwnFiles.canOthersChange(own)) {
-            throw new Problem(ExitCode.REFUSED, SshMessage.CONFIG_OPEN, own);
+        Path folder = own.resolveSibling("");
+        if (configFile.isEmpty()) {
+            if (OwnFiles.canOthersChange(own)) {
+                throw new Problem(ExitCode.REFUSED, SshMessage.CONFIG_OPEN, own);
+            }
+            return Stream.of(
+                            new ConfigFiles.Source(own, folder),
+                            new ConfigFiles.Source(Path.of("/etc/ssh/ssh_config"), Path.of("/etc/ssh")))
+                    .filter(source -> Files.exists(source.file()))
+                    .toList();
         }
-        files.read(own, folder);
-        files.read(Path.of("/etc/ssh/ssh_config"), Path.of("/etc/ssh"));
+        if (configFile.get().equalsIgnoreCase("none")) {
+            return List.of();
+        }
+        Path file = person.path(configFile.get(), Map.of());
+        if (!Files.exists(file)) {
+            throw new Problem(ExitCode.USAGE, SshMessage.NO_CONFIG, file);
+        }
+        return List.of(new ConfigFiles.Source(file, folder));
     }
 
     private static int port(Optional<Value> option) {
@@ -137,18 +141,21 @@ final class SshTargets {
 
     /** The keys that are named; the usual ones if there are none. */
     private List<Path> keyFiles(SshOptions options, Map<String, String> tokens) {
-        List<Path> named = options.all("identityfile").stream()
+        return !options.all("identityfile").isEmpty()
+                ? paths(options.all("identityfile"), tokens)
+                : Stream.of("id_ed25519", "id_ecdsa", "id_rsa")
+                        .map(person::file)
+                        .filter(Files::exists)
+                        .toList();
+    }
+
+    private List<Path> paths(List<Value> values, Map<String, String> tokens) {
+        return values.stream()
                 .map(Value::text)
                 .filter(text -> !text.equalsIgnoreCase("none"))
                 .map(text -> person.path(text, tokens))
                 .distinct()
                 .toList();
-        return !options.all("identityfile").isEmpty()
-                ? named
-                : Stream.of("id_ed25519", "id_ecdsa", "id_rsa")
-                        .map(person::file)
-                        .filter(Files::exists)
-                        .toList();
     }
 
     private Optional<Path> agent(SshOptions options, Map<String, String> tokens) {

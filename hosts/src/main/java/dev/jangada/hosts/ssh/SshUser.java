@@ -1,8 +1,11 @@
 package dev.jangada.hosts.ssh;
 
 import dev.jangada.files.UserFolders;
+import dev.jangada.hosts.HostScript;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,11 +50,22 @@ public record SshUser(String name, Path home, Map<String, String> environment) {
             case "%" -> "%";
             case "d" -> home.toString();
             case "u" -> name;
+            case "i" -> uid();
+            case "l" -> HostScript.MACHINE;
+            case "L" -> HostScript.MACHINE.replaceFirst("\\..*", "");
             default ->
                 Optional.ofNullable(tokens.get(token))
                         .orElseThrow(() ->
                                 new Problem(ExitCode.USAGE, SshMessage.UNKNOWN_TOKEN, "%" + token, found.group()));
         };
+    }
+
+    private static String uid() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString();
+        } catch (IOException e) {
+            throw new Problem(e, ExitCode.USAGE, SshMessage.UNKNOWN_TOKEN, "%i");
+        }
     }
 
     /** A path from a configuration, in which {@code ~} is the home directory. It can be relative. */

@@ -10,28 +10,26 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host with root's rights through {@code sudo}. As long as {@code sudo} asks for no password, commands are passed to it as they
- * are, so that a list of allowed commands in {@code sudoers} works.
+ * A host with root's rights through {@code sudo}. Whether {@code sudo} has refused is decided by whether the command has started, not by the
+ * wording of an error, which differs between sudo and sudo-rs.
  */
 final class SudoHost implements ConnectedHost {
 
-    /** All that {@code sudo -n} says if the command has not run, maybe after warnings such as one about the host's name. */
-    private static final Pattern PASSWORD_NEEDED =
-            Pattern.compile("(\\s*sudo: .*\\R)*\\s*sudo: a (password|terminal) is required.*\\s*");
+    /** The exit code of {@code env} if it does not find the program. */
+    private static final int NOT_FOUND = 127;
 
     private final SshHost host;
     private final String user;
     private final Become become;
     private final SshPrompt prompt;
     private @Nullable String password;
-    private volatile boolean isWrong;
+
+    /** Why sudo refused after it had the password. It is not sent again, because that can lock the account. */
+    private volatile @Nullable Problem refusal;
 
     SudoHost(SshHost host, String user, Become become, SshPrompt prompt) {
         this.host = host;
@@ -77,38 +75,36 @@ final class SudoHost implements ConnectedHost {
 
     @Override
     public CommandResult run(Command command, OutputStream output) {
+        Problem refused = refusal;
+        if (refused != null) {
+            throw refused;
+        }
         Optional<String> known = password(false);
-        if (known.isEmpty()) {
-            var words = new ArrayList<>(List.of("env", "LC_ALL=C", "sudo", "-n", "--"));
-            words.addAll(command.words());
-            CommandResult result = host.run(new Command(words, command.input(), command.limit()), output);
-            if (result.exit() != 1 || !PASSWORD_NEEDED.matcher(result.errors()).matches()) {
-                return result;
-            }
-            known = password(true);
-        }
-        if (isWrong) {
-            throw wrong();
-        }
-        SudoDialog dialog = SudoDialog.with(
-                known.orElseThrow(() -> new Problem(ExitCode.REFUSED, SshMessage.SUDO_NEEDS_PASSWORD, name(), user)));
+        SudoDialog dialog = SudoDialog.with(known);
         CommandResult result = host.run(command, dialog, output);
-        if (dialog.isWrong()) {
-            isWrong = true;
-            throw wrong();
+        if (dialog.hasBegun()) {
+            return result;
         }
-        if (!dialog.hasBegun()) {
-            throw new Problem(
-                    ExitCode.FAILED,
-                    SshMessage.SUDO_FAILED,
-                    name(),
-                    new CommandResult(result.exit(), result.output(), dialog.said()).lastError());
+        if (result.exit() == NOT_FOUND) {
+            throw new Problem(ExitCode.FAILED, SshMessage.SUDO_MISSING, name(), user);
         }
-        return result;
-    }
-
-    private Problem wrong() {
-        return new Problem(ExitCode.REFUSED, SshMessage.SUDO_WRONG_PASSWORD, name(), user);
+        // This wording only selects better advice.
+        if (dialog.said().contains("must have a tty")) {
+            throw new Problem(ExitCode.FAILED, SshMessage.SUDO_REQUIRES_TTY, name(), user);
+        }
+        if (known.isEmpty()) {
+            if (password(true).isEmpty()) {
+                throw new Problem(ExitCode.REFUSED, SshMessage.SUDO_NEEDS_PASSWORD, name(), user, dialog.said());
+            }
+            return run(command, output);
+        }
+        Problem problem = dialog.isWrong()
+                ? new Problem(ExitCode.REFUSED, SshMessage.SUDO_WRONG_PASSWORD, name(), user)
+                : new Problem(ExitCode.FAILED, SshMessage.SUDO_FAILED, name(), dialog.said());
+        if (dialog.hasAsked()) {
+            refusal = problem;
+        }
+        throw problem;
     }
 
     /**

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -24,22 +25,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Standalone
 class KeyFilesTest {
 
     private static final String SECRET = "correct horse";
 
+    @TempDir
+    static Path authorityFolder;
+
+    private static Path authority;
     private static SshServer server;
 
     @TempDir
     Path home;
 
+    private final List<Process> agents = new ArrayList<>();
     private TestUser user;
 
     @BeforeAll
     static void start() {
-        server = SshServer.start();
+        authority = authorityFolder.resolve("ca");
+        SshServer.newKey(authority, "ed25519", "");
+        server = SshServer.start("TrustedUserCAKeys " + authority + ".pub");
     }
 
     @AfterAll
@@ -55,6 +64,7 @@ class KeyFilesTest {
     @AfterEach
     void close() {
         user.close();
+        agents.forEach(agent -> agent.destroyForcibly().onExit().join());
     }
 
     private void works(String... arguments) {
@@ -130,32 +140,32 @@ class KeyFilesTest {
     @Test
     void theAgentSignsWithKeysThatAreOnlyThere() throws IOException {
         Path socket = home.resolve("agent");
-        Process agent = new ProcessBuilder(Parts.path("ssh-agent").toString(), "-D", "-a", socket.toString())
+        startAgent(socket);
+        for (int i = 0; i < 7; i++) {
+            Path other = home.resolve("other" + i);
+            SshServer.newKey(other, "ed25519", "");
+            addToAgent(socket, other);
+        }
+        for (String type : new String[] {"rsa", "ecdsa"}) {
+            Path key = user.newKey("mine_" + type, type, "", server);
+            addToAgent(socket, key);
+            Files.delete(key);
+            works("-i", key.toString());
+        }
+        assertThat(user.questions).noneMatch(question -> question.startsWith("passphrase"));
+        // Without a name, the server has had enough before the right key comes.
+        assertThatThrownBy(() -> user.connect(server)).hasMessageContaining("accepts none of your SSH keys");
+        assertThatThrownBy(() -> user.connect(server, "-o", "IdentityAgent=none", "-i", "~/.ssh/mine_rsa"))
+                .isInstanceOf(Problem.class);
+    }
+
+    private void startAgent(Path socket) throws IOException {
+        agents.add(new ProcessBuilder(Parts.path("ssh-agent").toString(), "-D", "-a", socket.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            Wait.until(Duration.ofSeconds(20), () -> Files.exists(socket), () -> new IllegalStateException("no agent"));
-            for (int i = 0; i < 7; i++) {
-                Path other = home.resolve("other" + i);
-                SshServer.newKey(other, "ed25519", "");
-                addToAgent(socket, other);
-            }
-            for (String type : new String[] {"rsa", "ecdsa"}) {
-                Path key = user.newKey("mine_" + type, type, "", server);
-                addToAgent(socket, key);
-                Files.delete(key);
-                user.environment.put("SSH_AUTH_SOCK", socket.toString());
-                works("-i", key.toString());
-            }
-            assertThat(user.questions).noneMatch(question -> question.startsWith("passphrase"));
-            // Without a name, the server has had enough before the right key comes.
-            assertThatThrownBy(() -> user.connect(server)).hasMessageContaining("accepts none of your SSH keys");
-            assertThatThrownBy(() -> user.connect(server, "-o", "IdentityAgent=none", "-i", "~/.ssh/mine_rsa"))
-                    .isInstanceOf(Problem.class);
-        } finally {
-            agent.destroyForcibly().onExit().join();
-        }
+                .start());
+        Wait.until(Duration.ofSeconds(20), () -> Files.exists(socket), () -> new IllegalStateException("no agent"));
+        user.environment.put("SSH_AUTH_SOCK", socket.toString());
     }
 
     private static void addToAgent(Path socket, Path key) {
@@ -177,5 +187,79 @@ class KeyFilesTest {
         user.environment.put("SSH_AUTH_SOCK", home.resolve("gone").toString());
         works();
         assertThat(user.warnings.toString()).contains(home.resolve("gone").toString());
+    }
+
+    /** A key that the server accepts only with its certificate. */
+    private Path certifiedKey(String name, String type, String principal, String validity) {
+        Path key = user.file(name);
+        SshServer.newKey(key, type, "");
+        SshServer.tool(
+                "ssh-keygen",
+                "-q",
+                "-s",
+                authority.toString(),
+                "-I",
+                "id-" + name,
+                "-n",
+                principal,
+                "-V",
+                validity,
+                key + ".pub");
+        return key;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ed25519", "ecdsa", "rsa"})
+    void certificatesWorkFromFilesAndFromTheAgent(String type) throws IOException {
+        Path key = certifiedKey("id_" + type, type, System.getProperty("user.name"), "-1m:+1h");
+        Path certificate = Path.of(key + "-cert.pub");
+        works();
+        Path elsewhere = Files.move(certificate, home.resolve("issued"));
+        assertThatThrownBy(this::works).hasMessageContaining("accepts none");
+        works("-o", "CertificateFile=" + elsewhere);
+
+        // The agent has only the plain key.
+        Path socket = home.resolve("agent");
+        startAgent(socket);
+        addToAgent(socket, key);
+        works("-o", "IdentityFile=none", "-o", "CertificateFile=" + elsewhere);
+
+        Files.move(elsewhere, certificate);
+        addToAgent(socket, key);
+        Files.delete(certificate);
+        Files.delete(key);
+        works();
+        works("-o", "IdentitiesOnly=yes", "-i", key + ".pub");
+        assertThat(user.warnings).isEmpty();
+    }
+
+    @Test
+    void aRejectedCertificateIsExplainedAndDoesNotBlockOtherKeys() throws IOException {
+        Path socket = home.resolve("agent");
+        startAgent(socket);
+        addToAgent(socket, certifiedKey("foreign", "ed25519", "somebody-else", "-1m:+1h"));
+        certifiedKey("id_ed25519", "ed25519", System.getProperty("user.name"), "20200101:20200103");
+        assertThatThrownBy(this::works).hasMessageContaining("accepts none");
+        assertThat(user.warnings)
+                .map(Object::toString)
+                .satisfiesExactlyInAnyOrder(
+                        warning -> assertThat(warning).contains("id-foreign", "somebody-else"),
+                        warning -> assertThat(warning).contains("id-id_ed25519", "expired at 2020-01-0"));
+        user.warnings.clear();
+        user.newKey("id_ecdsa", "ecdsa", "", server);
+        works();
+        assertThat(user.warnings).isEmpty();
+    }
+
+    @Test
+    void aKeyInTheAgentNeedsNeitherItsPassphraseNorItsPublicFile() throws IOException {
+        Path socket = home.resolve("agent");
+        startAgent(socket);
+        Path key = user.newKey("mine", "ed25519", "", server);
+        addToAgent(socket, key);
+        SshServer.tool("ssh-keygen", "-q", "-p", "-P", "", "-N", SECRET, "-f", key.toString());
+        Files.delete(Path.of(key + ".pub"));
+        works("-o", "IdentitiesOnly=yes", "-i", key.toString());
+        assertThat(user.questions).noneMatch(question -> question.startsWith("passphrase"));
     }
 }

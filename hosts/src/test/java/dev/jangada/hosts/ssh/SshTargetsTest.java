@@ -38,6 +38,11 @@ class SshTargetsTest {
             "Match user admin",
             "Match !host node1 user *",
             "Match exec false",
+            "Match final",
+            "Match final host real-*,10.0.0.1",
+            "Match canonical all",
+            "Match !canonical host NODE1",
+            "Host real-* 10.*",
             "HostName real-%h",
             "HostName=10.0.0.1",
             "  hostname \"10.0.0.2\"",
@@ -52,7 +57,8 @@ class SshTargetsTest {
             "# Host node1",
             "",
             "ForwardAgent yes",
-            "Include included");
+            "Include HOME/sites/*/conf?g",
+            "Include HOME/included");
 
     @TempDir
     Path home;
@@ -73,10 +79,16 @@ class SshTargetsTest {
         var random = new Random(seed);
         Path file = home.resolve("config");
         for (int i = 0; i < 60; i++) {
-            Files.write(home.resolve("included"), lines(random, 4));
+            for (String included : List.of("included", "sites/a/config", "sites/b/config", "sites/.hidden/config")) {
+                Files.createDirectories(home.resolve(included).getParent());
+                Files.write(
+                        home.resolve(included),
+                        lines(random, 4).stream()
+                                .filter(line -> !line.startsWith("Include"))
+                                .toList());
+            }
             List<String> lines = lines(random, 14).stream()
-                    .map(line ->
-                            line.replace("included", home.resolve("included").toString()))
+                    .map(line -> line.replace("HOME", home.toString()))
                     .toList();
             Files.write(file, lines);
             for (String name : List.of("node1", "node2", "real-node1")) {
@@ -222,5 +234,55 @@ class SshTargetsTest {
         assertThatThrownBy(() -> target(host("node1")))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("chmod 600");
+    }
+
+    private SshTarget configured(String... lines) throws IOException {
+        return target(host("node1", "-F" + Files.write(home.resolve("config"), List.of(lines))));
+    }
+
+    /** The OpenSSH of the lab is too old for these. Source: ssh_config(5) of OpenSSH 10.0. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tagged prod*                            | 2222",
+                "tagged=test                             | 22",
+                "!tagged test                            | 2222",
+                "localnetwork 2001:db8::/32,127.0.0.0/8  | 2222",
+                "localnetwork 127.0.0.1                  | 2222",
+                "localnetwork 127.128.0.0/9              | 22",
+                "sessiontype exec                        | 2222",
+                "host other exec true                    | 22"
+            })
+    void newerMatchCriteriaAreEvaluated(String criteria, int port) throws IOException {
+        SshTarget target = configured("Tag production", "Match " + criteria, "Port 2222");
+        assertThat(target.port()).isEqualTo(port);
+        assertThat(target.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exec true", "!exec false host node1", "version OpenSSH_10*", "localnetwork office"})
+    void optionsUnderAMatchThatCannotBeEvaluatedAreNamed(String criteria) throws IOException {
+        SshTarget target =
+                configured("User admin", "Match " + criteria, "Port 2222", "User other", "IdentityFile /keys/a");
+        assertThat(target.port()).isEqualTo(22);
+        assertThat(target.warnings()).singleElement().asString().contains("config:3", "Port");
+        assertThat(target.notes()).singleElement().asString().contains("config:5", "IdentityFile");
+    }
+
+    @Test
+    void canonicalDomainsAreNamed() throws IOException {
+        assertThat(configured("CanonicalizeHostname yes", "CanonicalDomains example.org")
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("config:2", "CanonicalDomains");
+    }
+
+    @Test
+    void aFileThatIncludesItselfIsRefused() {
+        assertThatThrownBy(() -> configured("Include " + home.resolve("conf*")))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("includes itself");
     }
 }

@@ -9,6 +9,7 @@ import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.ConnectedHostContract;
 import dev.jangada.hosts.Content;
+import dev.jangada.hosts.HostCheck;
 import dev.jangada.hosts.HostFiles;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Become;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Debian's {@code sudo}, with PAM, on a host of its own. */
 @Standalone
@@ -70,21 +73,20 @@ class SudoTest {
         machine.write("/etc/hosts", "127.0.0.1 localhost " + machine.name() + "\n");
         machine.run("ssh-keygen", "-A").orFail();
         machine.run("mkdir", "-p", "/run/sshd").orFail();
-        port = Ports.free();
-        machine.run(
-                        "systemd-run",
-                        "--unit=lab-sshd",
-                        "/usr/sbin/sshd",
-                        "-D",
-                        "-p",
-                        "" + port,
-                        "-o",
-                        "ListenAddress=127.0.0.1")
-                .orFail();
+        port = startSshd("lab-sshd");
+    }
+
+    private static int startSshd(String unit, String... options) {
+        int free = Ports.free();
+        var words = new ArrayList<>(List.of(
+                "systemd-run", "--unit=" + unit, "/usr/sbin/sshd", "-D", "-p" + free, "-oListenAddress=127.0.0.1"));
+        words.addAll(List.of(options));
+        machine.run(words.toArray(String[]::new)).orFail();
         Wait.until(
                 Duration.ofSeconds(30),
-                () -> machine.run("journalctl", "-u", "lab-sshd").stdout().contains("Server listening"),
+                () -> machine.run("journalctl", "-u", unit).stdout().contains("Server listening"),
                 () -> new IllegalStateException("sshd does not listen"));
+        return free;
     }
 
     @AfterAll
@@ -129,24 +131,62 @@ class SudoTest {
         }
     }
 
-    @Test
-    void aHostCanBeReachedWithAPasswordFromTheInventory() {
-        Host known = TestUser.host("node1", "127.0.0.1", Optional.of(port), Optional.of("free"), Become.ROOT);
-        var host = new Host(
-                known.name(),
-                known.address(),
-                known.port(),
-                known.user(),
-                Optional.of(Path.of("/absent")),
-                HostValue.of(PASSWORD),
-                known.become(),
-                List.of("-o", "IdentitiesOnly=yes"),
+    private static Host withoutKey(int sshPort, HostValue password) {
+        return new Host(
+                "node1",
+                "127.0.0.1",
+                Optional.of(sshPort),
+                Optional.of("free"),
+                Optional.empty(),
+                password,
+                Become.ROOT,
+                List.of("-oIdentityFile=none"),
                 Set.of(),
                 HostValue.NONE,
                 HostValue.NONE,
                 HostValue.NONE);
-        try (ConnectedHost connected = user.connector().connect(host)) {
-            assertThat(connected.output("id", "-un")).isEqualTo("free");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"password,accepts none", "keyboard-interactive,asks \"Password:\""})
+    void aHostCanBeReachedWithAPassword(String method, String withoutAnswer) {
+        int sshPort = startSshd(
+                "sshd-" + method, "-oKbdInteractiveAuthentication=yes", "-oAuthenticationMethods=publickey " + method);
+        try (ConnectedHost host = user.connector().connect(withoutKey(sshPort, HostValue.of(PASSWORD)))) {
+            assertThat(host.output("id", "-un")).isEqualTo("free");
+        }
+        assertThatThrownBy(() -> user.connector().connect(withoutKey(sshPort, HostValue.NONE)))
+                .hasMessageContaining(withoutAnswer);
+        assertThatThrownBy(() -> user.connector().connect(withoutKey(sshPort, HostValue.of("wrong"))))
+                .hasMessageContaining("rejected the SSH password");
+        assertThat(machine.run("journalctl", "-u", "sshd-" + method).stdout().lines())
+                .filteredOn(line -> line.contains("authentication failure;"))
+                .hasSize(1);
+
+        user.questions.clear();
+        user.loginAnswer = PASSWORD;
+        try {
+            SshConnector connector = user.connector();
+            connector.connect(withoutKey(sshPort, HostValue.NONE)).close();
+            connector.connect(withoutKey(sshPort, HostValue.NONE)).close();
+            assertThat(user.questions).as("asked once for both connections").hasSize(1);
+        } finally {
+            user.loginAnswer = "";
+        }
+    }
+
+    @Test
+    void aSecondFactorIsAskedForAfterTheKey() {
+        int sshPort = startSshd(
+                "sshd-two-factors",
+                "-oKbdInteractiveAuthentication=yes",
+                "-oAuthenticationMethods=publickey,keyboard-interactive");
+        Host known = TestUser.host("node1", "127.0.0.1", Optional.of(sshPort), Optional.of("free"), Become.ROOT);
+        user.loginAnswer = PASSWORD;
+        try (ConnectedHost host = user.connector().connect(known)) {
+            assertThat(host.output("id", "-un")).isEqualTo("free");
+        } finally {
+            user.loginAnswer = "";
         }
     }
 
@@ -214,13 +254,15 @@ class SudoTest {
     @Test
     void aGreetingOfTheLoginShellIsNoOutput() {
         String old = machine.read("/home/free/.bashrc");
-        machine.write("/home/free/.bashrc", "echo Welcome; echo trouble >&2\n" + old);
+        machine.write("/home/free/.bashrc", "echo Welcome; echo trouble >&2; export BASH_ENV=~/.bashrc\n" + old);
         machine.run("chown", "free", "/home/free/.bashrc").orFail();
         try (ConnectedHost host = connect("free", Become.ROOT)) {
             CommandResult result = host.run(Command.of("id", "-un"));
             assertThat(result.text()).isEqualTo("free\n");
             assertThat(result.errors()).isEmpty();
             assertThat(host.asRoot().files().list("/etc/ssh")).isNotEmpty();
+            assertThat(host.output("bash", "-c", "echo nested")).isEqualTo("nested");
+            assertThat(HostCheck.run(host)).as("the relay").isEmpty();
         }
     }
 
@@ -229,7 +271,8 @@ class SudoTest {
     void warningsOfSudoDoNotMatter() {
         machine.write("/etc/hosts", "");
         try (ConnectedHost host = connect("free", Become.ROOT)) {
-            assertThat(host.asRoot().run(Command.of("true")).errors()).contains("unable to resolve host");
+            assertThat(host.run(Command.of("sudo", "true")).errors()).contains("unable to resolve host");
+            assertThat(host.asRoot().run(Command.of("true")).errors()).isEmpty();
             var read = new ArrayList<String>();
             HostFiles files = host.asRoot().files();
             files.readEach(files.list("/etc/ssh"), (file, content) -> read.add(file.name()));
@@ -292,5 +335,90 @@ class SudoTest {
             assertThat(running.join().exit()).isZero();
         }
         assertThat(machine.run("journalctl").stdout()).contains("COMMAND=").doesNotContain(PASSWORD);
+    }
+
+    /** Runs a test while a file on the host has other content. */
+    private static void withFile(String path, String content, Runnable test) {
+        Optional<String> before = machine.has(path) ? Optional.of(machine.read(path)) : Optional.empty();
+        machine.write(path, content);
+        try {
+            test.run();
+        } finally {
+            before.ifPresentOrElse(
+                    old -> machine.write(path, old),
+                    () -> machine.run("rm", path).orFail());
+        }
+    }
+
+    @Test
+    void whatPamPrintsIsNoOutput() {
+        String pam = "/etc/pam.d/sudo";
+        withFile(
+                pam,
+                "account optional pam_exec.so stdout /bin/echo Your password expires soon\n" + machine.read(pam),
+                () -> {
+                    try (ConnectedHost host = connect("free", Become.ROOT)) {
+                        assertThat(host.output("sudo", "id", "-u")).contains("expires soon");
+                        assertThat(host.asRoot().output("id", "-u")).isEqualTo("0");
+                    }
+                });
+    }
+
+    /** The stand-in refuses with the words of sudo-rs 0.2.13. */
+    @Test
+    void thePasswordIsAskedForWhateverSudoSays() {
+        String fakeSudo = """
+            #!/bin/sh
+            [ "$1" != -n ] || { echo 'sudo: interactive authentication is required' >&2; exit 1; }
+            exec /usr/bin/sudo "$@"
+            """;
+        withFile("/usr/local/bin/sudo", fakeSudo, () -> {
+            machine.run("chmod", "755", "/usr/local/bin/sudo").orFail();
+            try (ConnectedHost host = connect("typing", Become.ROOT)) {
+                assertThatThrownBy(() -> host.asRoot().output("id")).hasMessageContaining("interactive authentication");
+                user.sudoPassword = PASSWORD;
+                assertThat(host.asRoot().output("id", "-u")).isEqualTo("0");
+            } finally {
+                user.sudoPassword = "";
+            }
+        });
+    }
+
+    @Test
+    void requirettyIsNamedWithItsCure() {
+        withFile("/etc/sudoers.d/tty", "Defaults requiretty\n", () -> {
+            try (ConnectedHost host = connect("free", Become.ROOT)) {
+                assertThatThrownBy(() -> HostCheck.run(host)).hasMessageContaining("Defaults:free !requiretty");
+                machine.write("/etc/sudoers.d/tty", "Defaults requiretty\nDefaults:free !requiretty\n");
+                assertThat(HostCheck.run(host)).isEmpty();
+            }
+        });
+    }
+
+    @Test
+    void theCheckFindsWhatWouldStopARecovery() {
+        try (ConnectedHost host = connect("typing", with(PASSWORD))) {
+            assertThat(HostCheck.run(host)).isEmpty();
+            assertThat(machine.shell("find /var/lib /etc/systemd/system -maxdepth 1 -name '.jangada*'"))
+                    .isEmpty();
+
+            machine.shell("mv /usr/bin/flock /usr/bin/flock.away");
+            List<Problem> withoutFlock = HostCheck.run(host);
+            machine.shell("mv /usr/bin/flock.away /usr/bin/flock");
+            assertThat(withoutFlock)
+                    .map(Problem::getMessage)
+                    .singleElement()
+                    .asString()
+                    .contains("flock");
+
+            machine.shell("mount --bind -o ro /etc/systemd/system /etc/systemd/system");
+            List<Problem> readOnly = HostCheck.run(host);
+            machine.shell("umount /etc/systemd/system");
+            assertThat(readOnly)
+                    .map(Problem::getMessage)
+                    .singleElement()
+                    .asString()
+                    .contains("/etc/systemd/system", "Read-only");
+        }
     }
 }

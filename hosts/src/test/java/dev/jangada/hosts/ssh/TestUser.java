@@ -32,6 +32,10 @@ final class TestUser implements SshPrompt, AutoCloseable {
 
     String passphrase = "";
     String sudoPassword = "";
+
+    /** The answer to every prompt of an SSH login. */
+    String loginAnswer = "";
+
     Duration limit = Duration.ofSeconds(20);
 
     /** What was asked, in order. */
@@ -127,6 +131,12 @@ final class TestUser implements SshPrompt, AutoCloseable {
     public Optional<String> sudoPassword(String host, String user) {
         questions.add("password of " + user + " on " + host);
         return Optional.of(sudoPassword).filter(text -> !text.isEmpty());
+    }
+
+    @Override
+    public Optional<String> loginAnswer(String host, String user, String question) {
+        questions.add("login of " + user + ": " + question);
+        return Optional.of(loginAnswer).filter(text -> !text.isEmpty());
     }
 
     @Override

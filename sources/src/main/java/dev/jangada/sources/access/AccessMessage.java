@@ -34,6 +34,8 @@ public enum AccessMessage implements Message {
     HOST_KEY_ASK,
     SSH_KEY_ASK,
     SUDO_ASK,
+    SSH_PASSWORD_ASK,
+    SSH_PROMPT_ASK,
 
     NO_CLUSTER_NAME,
     WHICH_CLUSTER,

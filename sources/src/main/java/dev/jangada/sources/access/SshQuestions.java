@@ -34,6 +34,13 @@ record SshQuestions(UserSetup user, HostValue known) implements SshPrompt {
         return known.get().or(() -> secret(AccessMessage.SUDO_ASK, login, host));
     }
 
+    @Override
+    public Optional<String> loginAnswer(String host, String login, String question) {
+        return question.isEmpty()
+                ? secret(AccessMessage.SSH_PASSWORD_ASK, login, host)
+                : secret(AccessMessage.SSH_PROMPT_ASK, login, host, question);
+    }
+
     private Optional<String> secret(Message question, @Nullable Object... arguments) {
         return user.prompt().isAvailable()
                 ? Optional.of(user.prompt().askSecret(question, arguments)).filter(answer -> !answer.isEmpty())
