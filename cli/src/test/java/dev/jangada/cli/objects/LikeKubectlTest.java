@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Lab;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.SourceCluster;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -62,12 +63,26 @@ class LikeKubectlTest {
                     theirs = theirs.lines().sorted().toList().toString();
                     ours = ours.lines().sorted().toList().toString();
                 }
+                if (Parts.kubernetesMinor() < 36) {
+                    ours = asInKubernetes134(kind, ours);
+                }
                 if (!ours.equals(theirs)) {
                     different.add(kind + " " + output + firstDifference(theirs, ours));
                 }
             }
         }
         assertThat(different).isEmpty();
+    }
+
+    /** Jangada prints tables as the newest Kubernetes does. These are the changes since the lab's default version. */
+    private static String asInKubernetes134(String kind, String table) {
+        return switch (kind) {
+            case "nodes" -> table.replaceAll(" \\((amd64|arm64)\\) ", " ");
+            case "pods" -> table.replace(" half-failed 0/2 Error ", " half-failed 0/2 Completed ");
+            case "serviceaccounts" -> table.replaceAll("(?m) AGE$", " 0 AGE").replace("NAME 0 AGE", "NAME SECRETS AGE");
+            case "ingressclasses.networking.k8s.io" -> table.replace(" (default) ", " ");
+            default -> table;
+        };
     }
 
     /** Of one namespace, where no controller tells what it does between two commands. */

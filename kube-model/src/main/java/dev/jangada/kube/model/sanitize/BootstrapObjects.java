@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * The objects that every new control plane creates: default roles and bindings, priority classes, ServiceAccounts of
- * controllers. {@code system-made.jsonl} lists them, one a line, as Kubernetes 1.36 creates them; an object has several
+ * controllers. {@code system-made.jsonl} lists them, one a line, as Kubernetes 1.34 and 1.36 create them; an object has several
  * lines if releases differ.
  */
 final class BootstrapObjects {
