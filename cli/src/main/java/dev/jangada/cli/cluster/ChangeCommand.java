@@ -4,6 +4,8 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kubespray.run.RunPlan;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -36,11 +38,25 @@ abstract class ChangeCommand implements Callable<Integer> {
         terminal.out().println(Terminal.printable(terminal.text(message, arguments)));
     }
 
-    /** Prints the playbooks of a plan with their limits, tags and variables. */
+    /**
+     * Prints the playbooks of a plan with their limits, tags and variables, and its notes.
+     *
+     * @throws Problem if the run would pause for a confirmation, and nobody can answer
+     */
     final void print(ChangedCluster changed, RunPlan plan) {
         print(ClusterMessage.PLAN, changed.cluster().release());
         PrintWriter out = jangada.terminal().out();
         plan.playbooks().forEach(playbook -> out.println("  " + ShellWords.of(playbook.words())));
+        plan.notes()
+                .forEach(note -> out.println(
+                        Terminal.printable(note.in(jangada.terminal().locale()))));
         out.flush();
+        String confirmations = String.join(", ", changed.planner().confirmations(plan));
+        if (!confirmations.isEmpty()) {
+            if (!jangada.terminal().canAsk()) {
+                throw new Problem(ExitCode.REFUSED, ClusterMessage.NOBODY_TO_CONFIRM, confirmations);
+            }
+            print(ClusterMessage.WILL_PAUSE, confirmations);
+        }
     }
 }

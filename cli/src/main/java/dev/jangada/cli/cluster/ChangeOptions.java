@@ -2,6 +2,7 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.access.HostKeyOption;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.kubespray.run.RunPlan;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -30,6 +31,19 @@ final class ChangeOptions {
      */
     ChangedCluster checkedCluster(Jangada jangada) {
         return ChangedCluster.read(jangada, inventory, hostKeys, kubespray, true);
+    }
+
+    /**
+     * Tries the downloads of a plan from its hosts, if the settings name a mirror.
+     *
+     * @throws dev.jangada.problem.Problem if one fails; they are printed
+     */
+    void requireDownloads(Jangada jangada, ChangedCluster changed, RunPlan plan) {
+        changed.requireNoErrors(
+                jangada,
+                DownloadCheck.findings(
+                        jangada, changed.cluster(), changed.inventory(), kubespray, changed.passwords(), plan.hosts()),
+                ClusterMessage.BAD_DOWNLOADS);
     }
 
     /**

@@ -21,6 +21,7 @@ import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.kubespray.run.InstalledHosts;
 import dev.jangada.kubespray.run.RunPlanner;
 import dev.jangada.kubespray.run.RunningObjects;
+import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.NetworkSettings;
@@ -85,16 +86,34 @@ record ChangedCluster(
         ClusterHosts hosts = finder.require();
         Path inventory = hosts.inventory().orElseThrow(() -> new Problem(ExitCode.USAGE, ClusterMessage.NO_INVENTORY));
         String name = name(jangada.globals().settings(), inventory);
-        String etcdData = cluster.values().text("etcd_data_dir").orElse("/var/lib/etcd");
         if (!jangada.globals().quiet()) {
             jangada.terminal().note(ClusterMessage.CONNECTING, hosts.hosts().size());
         }
         ClusterRuns runs = KubesprayRun.runs(jangada);
+        InstalledHosts installed = installed(cluster, finder, hosts).without(runs.halfAdded(name));
+        return new ChangedCluster(name, cluster, inventory, passwords, finder, hosts, installed, runs);
+    }
+
+    private static InstalledHosts installed(PlannedCluster cluster, HostFinder finder, ClusterHosts hosts) {
+        // Only for hosts whose etcd configuration names no directory.
+        String etcdData = cluster.values().text("etcd_data_dir").orElse("/var/lib/etcd");
         try (SshConnector ssh = finder.connector(hosts, SshConnector.USUAL_LIMIT)) {
-            InstalledHosts installed =
-                    InstalledHosts.read(hosts.hosts(), etcdData, ssh).without(runs.halfAdded(name));
-            return new ChangedCluster(name, cluster, inventory, passwords, finder, hosts, installed, runs);
+            return InstalledHosts.read(hosts.hosts(), etcdData, ssh);
         }
+    }
+
+    /** Looks at all hosts again. */
+    InstalledHosts installedNow() {
+        return installed(cluster, finder, hosts);
+    }
+
+    /**
+     * Lets Ansible read the inventory.
+     *
+     * @throws Problem if it finds other hosts, groups or values than those that were checked; they are printed
+     */
+    void requireSameForAnsible(Jangada jangada, Toolchain toolchain) {
+        refuse(jangada, cluster, OwnValidation.differences(cluster, inventory, toolchain, passwords));
     }
 
     /** Chooses playbooks for it. */
@@ -164,6 +183,20 @@ record ChangedCluster(
         }
     }
 
+    /**
+     * Prints findings about the hosts.
+     *
+     * @throws Problem with a message if there are errors among them
+     */
+    void requireNoErrors(Jangada jangada, List<Finding> findings, ClusterMessage refusal) {
+        if (!findings.isEmpty()) {
+            FindingsText.print(jangada.terminal(), cluster, findings, true);
+        }
+        if (FindingsText.errors(findings) > 0) {
+            throw new Problem(ExitCode.REFUSED, refusal);
+        }
+    }
+
     /** The settings can be for another cluster than an inventory on the command line, and its name must not confirm a reset then. */
     static String name(Settings settings, Path inventory) {
         Path place = inventory.toAbsolutePath().normalize();
@@ -197,12 +230,15 @@ record ChangedCluster(
         }
     }
 
-    /** The first host of the control plane. */
+    /** The first control plane node that answers and is installed; before the installation, the first one. */
     Host first() {
-        return first(cluster, hosts);
+        return installed.among(cluster.hosts(HostRole.CONTROL_PLANE), HostRole.CONTROL_PLANE).stream()
+                .findFirst()
+                .map(hosts::named)
+                .orElseGet(() -> first(cluster, hosts));
     }
 
-    /** The first host in the group of the control plane, wherever it stands in the inventory: it is the one that Kubespray never removes. */
+    /** The first host in the group of the control plane, wherever it stands in the inventory. */
     static Host first(PlannedCluster cluster, ClusterHosts hosts) {
         return hosts.named(cluster.hosts(HostRole.CONTROL_PLANE).getFirst());
     }

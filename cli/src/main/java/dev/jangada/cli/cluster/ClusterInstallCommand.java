@@ -21,6 +21,7 @@ final class ClusterInstallCommand extends ChangeCommand {
         RunPlan plan = changed.planner().install();
         changed.requireContinuity(jangada(), false);
         changed.requireGoodHosts(jangada());
+        options().requireDownloads(jangada(), changed, plan);
         boolean isNew = changed.installed().isEmpty();
         Optional<Boolean> hasSnapshots = isNew ? SnapshotReminder.ask(jangada()) : Optional.empty();
         print(changed, plan);

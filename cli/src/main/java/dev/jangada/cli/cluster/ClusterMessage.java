@@ -180,4 +180,29 @@ enum ClusterMessage implements Message {
     SWEPT,
     STILL_LEFT,
     DATA_KEPT,
+    /** Before the paths that a reset deletes besides the cluster. */
+    ALSO_DELETED,
+    ALSO_DOCKER,
+    ALSO_IPTABLES,
+    ALSO_RESOLVER,
+    /** A run ended before it changed a host: command. */
+    NOTHING_DONE,
+    /** The inventory asks for confirmations: variables. */
+    WILL_PAUSE,
+    /** The same without a terminal: variables. */
+    NOBODY_TO_CONFIRM,
+    /** A playbook has paused: Kubespray's prompt. */
+    ASK_CONTINUE,
+    /** A playbook has paused without a terminal: Kubespray's prompt. */
+    PAUSE_UNANSWERED,
+    /** The backup that a command relies on: ID, time. */
+    BACKUP_USED,
+    /** The kubeconfig names one of several API servers: its host, the URL of another. */
+    OTHER_API_SERVER,
+    /** After a reset: path. */
+    KUBECONFIG_KEPT,
+    /** Hosts. */
+    ASK_REMOVE_LOST,
+    /** The hosts cannot download all that a run needs. */
+    BAD_DOWNLOADS,
 }

@@ -6,8 +6,10 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kubespray.run.RunPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code jangada cluster remove-node}: removes hosts from the cluster. */
@@ -16,6 +18,9 @@ final class ClusterRemoveNodeCommand extends ChangeCommand {
 
     @Parameters(arity = "1..*", paramLabel = "HOST", descriptionKey = "cluster.remove-node.hosts")
     private List<String> hosts;
+
+    @Option(names = Sweep.OPTION, descriptionKey = "cluster.remove-node.sweep")
+    private boolean isSwept;
 
     @Mixin
     private FreshBackup backup = new FreshBackup();
@@ -30,16 +35,26 @@ final class ClusterRemoveNodeCommand extends ChangeCommand {
         ChangedCluster changed = options().cluster(jangada());
         RunPlan plan = changed.planner().removeNode(hosts);
         print(changed, plan);
-        boolean hasData = plan.hosts().stream()
-                .anyMatch(host -> changed.cluster().hosts(HostRole.ETCD).contains(host)
-                        || changed.cluster().hosts(HostRole.CONTROL_PLANE).contains(host));
-        if (hasData) {
+        var sweep = new Sweep(jangada(), changed, plan);
+        sweep.printSideEffects(plan);
+        // A host that is lost has no data left to lose.
+        if (Stream.of(HostRole.ETCD, HostRole.CONTROL_PLANE)
+                .anyMatch(role -> !changed.installed().among(plan.hosts(), role).isEmpty())) {
             backup.require(jangada(), changed);
         }
-        Confirmation.require(jangada(), ClusterMessage.ASK_REMOVE, String.join(", ", plan.hosts()));
+        Confirmation.require(
+                jangada(),
+                plan.runsKubespray() ? ClusterMessage.ASK_REMOVE : ClusterMessage.ASK_REMOVE_LOST,
+                String.join(", ", plan.hosts()));
         var words = new ArrayList<>(List.of("remove-node"));
         words.addAll(hosts);
         words.addAll(backup.arguments());
-        return options().run(jangada(), changed, words).run(plan);
+        var sweeping = new ArrayList<>(words);
+        sweeping.add(Sweep.OPTION);
+        return options()
+                .run(jangada(), changed, isSwept ? sweeping : words)
+                .followedBy(
+                        () -> isSwept ? sweep.run(false) : sweep.list(options().command(jangada(), sweeping)))
+                .run(plan);
     }
 }

@@ -18,12 +18,10 @@ import picocli.CommandLine.Option;
 @Command(name = "reset")
 final class ClusterResetCommand extends ChangeCommand {
 
-    private static final String SWEEP = "--sweep";
-
     @Option(names = "--plan", descriptionKey = "cluster.reset.plan")
     private boolean isPlan;
 
-    @Option(names = SWEEP, descriptionKey = "cluster.reset.sweep")
+    @Option(names = Sweep.OPTION, descriptionKey = "cluster.reset.sweep")
     private boolean isSwept;
 
     @Mixin
@@ -37,20 +35,19 @@ final class ClusterResetCommand extends ChangeCommand {
     public Integer call() {
         ChangedCluster changed = options().cluster(jangada());
         RunPlan plan = changed.planner().reset();
+        var sweep = new Sweep(jangada(), changed, plan);
         // What is left of a cluster can be the only copy of its data.
         boolean isGone = changed.installed().isEmpty() && !changed.installed().hasEtcdData();
         if (isGone && isSwept && !isPlan) {
             // At the beginning of an install, there are the same files.
-            return changed.alone(Action.RESET, () -> {
-                new Sweep(jangada(), changed).run(true);
-                return ExitCode.DONE.code();
-            });
+            return changed.alone(Action.RESET, () -> sweep.run(true).code());
         }
         print(ClusterMessage.RESET_HOSTS, plan.hosts().size(), String.join(", ", plan.hosts()));
         if (!isGone) {
             printObjects(changed);
         }
         print(changed, plan);
+        sweep.printSideEffects(plan);
         if (isPlan) {
             return ExitCode.DONE.code();
         }
@@ -60,19 +57,15 @@ final class ClusterResetCommand extends ChangeCommand {
         Confirmation.requireWord(jangada(), changed.name(), ClusterMessage.TYPE_NAME);
         var words = new ArrayList<>(List.of("reset"));
         if (isSwept) {
-            words.add(SWEEP);
+            words.add(Sweep.OPTION);
         }
         words.addAll(backup.arguments());
-        int exit = options().run(jangada(), changed, words).run(plan);
-        if (exit == 0) {
-            var sweep = new Sweep(jangada(), changed);
-            if (isSwept) {
-                sweep.run(false);
-            } else {
-                sweep.list(options().command(jangada(), List.of("reset", SWEEP)));
-            }
-        }
-        return exit;
+        return options()
+                .run(jangada(), changed, words)
+                .followedBy(() -> isSwept
+                        ? sweep.run(false)
+                        : sweep.list(options().command(jangada(), List.of("reset", Sweep.OPTION))))
+                .run(plan);
     }
 
     private void printObjects(ChangedCluster changed) {

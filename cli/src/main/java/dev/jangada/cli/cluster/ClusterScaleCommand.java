@@ -21,10 +21,14 @@ final class ClusterScaleCommand extends ChangeCommand {
         RunPlan plan = changed.planner().scale();
         if (plan.playbooks().isEmpty()) {
             jangada().terminal().note(ClusterMessage.NOTHING_TO_ADD);
-            return ExitCode.DONE.code();
+            return (HealthReport.printEndpoints(jangada(), changed, changed.installed())
+                            ? ExitCode.DONE
+                            : ExitCode.INCOMPLETE)
+                    .code();
         }
         changed.requireContinuity(jangada(), false);
         changed.requireGoodHosts(jangada());
+        options().requireDownloads(jangada(), changed, plan);
         print(changed, plan);
         Confirmation.require(jangada(), ClusterMessage.ASK_SCALE, String.join(", ", plan.hosts()));
         return options().run(jangada(), changed, List.of("scale")).run(plan);

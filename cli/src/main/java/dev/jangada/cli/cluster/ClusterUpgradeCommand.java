@@ -37,6 +37,7 @@ final class ClusterUpgradeCommand extends ChangeCommand {
         ChangedCluster changed = options().checkedCluster(jangada());
         RunPlan plan = changed.planner().upgrade(only != null);
         changed.requireContinuity(jangada(), only != null);
+        options().requireDownloads(jangada(), changed, plan);
         print(changed, plan);
         backup.require(jangada(), changed);
         Confirmation.require(

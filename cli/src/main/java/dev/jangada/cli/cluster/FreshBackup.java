@@ -57,6 +57,11 @@ final class FreshBackup {
         }
         Instant oldest = Instant.now().minus(maxAge);
         if (newest.filter(backup -> backup.time().isAfter(oldest)).isPresent()) {
+            jangada.terminal()
+                    .note(
+                            ClusterMessage.BACKUP_USED,
+                            newest.get().id().brief(),
+                            TimeFormat.text(newest.get().time()));
             return;
         }
         boolean isWanted = newest.isEmpty()

@@ -16,7 +16,10 @@ import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.health.ClusterHealth;
 import dev.jangada.kubespray.health.ClusterHealth.Member;
 import dev.jangada.kubespray.run.Action;
+import dev.jangada.kubespray.run.Endpoints;
+import dev.jangada.kubespray.run.InstalledHosts;
 import dev.jangada.kubespray.run.RunPlan;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.sources.StatusRequests;
 import java.time.Clock;
@@ -73,7 +76,18 @@ final class HealthReport {
      */
     static boolean print(Jangada jangada, ChangedCluster changed, RunPlan plan) {
         List<String> removed = plan.action() == Action.REMOVE_NODE ? plan.hosts() : List.of();
-        return new HealthReport(jangada, changed, plan, removed).print(removed);
+        boolean isWell = new HealthReport(jangada, changed, plan, removed).print(removed);
+        // After a removal, the inventory still has the old hosts.
+        return (!removed.isEmpty() || printEndpoints(jangada, changed, changed.installedNow())) && isWell;
+    }
+
+    /** Prints which hosts use an outdated list of API servers or etcd members, and returns whether there are none. */
+    static boolean printEndpoints(Jangada jangada, ChangedCluster changed, InstalledHosts installed) {
+        Terminal terminal = jangada.terminal();
+        List<LocalizedMessage> outdated = new Endpoints(changed.cluster(), installed).outdated();
+        outdated.forEach(text -> terminal.out().println("* " + Terminal.printable(text.in(terminal.locale()))));
+        terminal.out().flush();
+        return outdated.isEmpty();
     }
 
     private boolean print(List<String> removed) {

@@ -4,11 +4,15 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TerminalSignal;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.kubespray.cluster.PlannedCluster;
+import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.playbook.PlaybookRunner;
 import dev.jangada.kubespray.playbook.SecretMask;
 import dev.jangada.kubespray.run.Action;
 import dev.jangada.kubespray.run.ClusterRun;
 import dev.jangada.kubespray.run.ClusterRuns;
+import dev.jangada.kubespray.run.Endpoints;
 import dev.jangada.kubespray.run.RunPlan;
 import dev.jangada.kubespray.run.RunRecorder;
 import dev.jangada.kubespray.run.RunReport;
@@ -21,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Runs the playbooks of a plan, shows how they go on, and says at the end what was done, how the cluster does, and what to do next. */
 final class KubesprayRun {
@@ -30,6 +35,7 @@ final class KubesprayRun {
     private final KubesprayOptions options;
     private final String again;
     private Optional<Boolean> hasSnapshots = Optional.empty();
+    private Supplier<ExitCode> cleanup = () -> ExitCode.DONE;
 
     /**
      * Prepares a run.
@@ -51,7 +57,7 @@ final class KubesprayRun {
     }
 
     /** Ansible's facts of the hosts, which have the same names in many clusters, so each inventory has its own. */
-    static Path facts(Jangada jangada, Path inventory) {
+    private static Path facts(Jangada jangada, Path inventory) {
         byte[] place = inventory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
         return jangada.folders()
                 .cache()
@@ -66,12 +72,27 @@ final class KubesprayRun {
         return this;
     }
 
+    /** Sets what is done on the hosts after the playbooks have succeeded. */
+    KubesprayRun followedBy(Supplier<ExitCode> work) {
+        cleanup = work;
+        return this;
+    }
+
+    /** A runner for the playbooks of a cluster. */
+    static PlaybookRunner runner(
+            Jangada jangada, Toolchain toolchain, PlannedCluster cluster, Path inventory, Passwords passwords) {
+        return new PlaybookRunner(toolchain, inventory, facts(jangada, inventory), passwords, SecretMask.of(cluster))
+                .withHome(jangada.folders().home());
+    }
+
     /** Runs a plan to its end, or to the first playbook that fails, and returns the exit code of the command. */
     int run(RunPlan plan) {
+        Toolchain toolchain = options.toolchain(jangada, changed.cluster().release());
+        changed.requireSameForAnsible(jangada, toolchain);
         // If the terminal is closed, or the connection to this machine is lost, the hosts must not stay half changed.
         Optional<TerminalSignal> hangup = TerminalSignal.hangup(() -> {});
         try {
-            ClusterRun run = changed.alone(plan.action(), () -> play(plan));
+            ClusterRun run = changed.alone(plan.action(), () -> play(plan, toolchain));
             new RunText(jangada.terminal(), changed.runs()).print(run);
             jangada.terminal().out().flush();
             return switch (RunState.of(run)) {
@@ -84,15 +105,10 @@ final class KubesprayRun {
         }
     }
 
-    private ClusterRun play(RunPlan plan) {
+    private ClusterRun play(RunPlan plan, Toolchain toolchain) {
         ClusterRuns runs = changed.runs();
-        Toolchain toolchain = options.toolchain(jangada, changed.cluster().release());
-        var runner = new PlaybookRunner(
-                toolchain,
-                changed.inventory(),
-                facts(jangada, changed.inventory()),
-                changed.passwords(),
-                SecretMask.of(changed.cluster()));
+        DownloadCheck.installCa(jangada, changed, plan);
+        PlaybookRunner runner = runner(jangada, toolchain, changed.cluster(), changed.inventory(), changed.passwords());
         Optional<RunReport> before = runs.last(plan.action(), changed.name()).map(RunReport::of);
         try (var view = new LiveView(jangada, before);
                 RunRecorder recorder = runs.begin(plan, changed.name(), toolchain, again, hasSnapshots, view)) {
@@ -112,20 +128,36 @@ final class KubesprayRun {
 
     private ExitCode end(RunPlan plan) {
         boolean isWell = plan.action() == Action.RESET || HealthReport.print(jangada, changed, plan);
+        boolean isClean = cleanup.get() == ExitCode.DONE;
         Terminal terminal = jangada.terminal();
         plan.afterwards()
                 .forEach(text -> terminal.out().println("\n" + Terminal.printable(text.in(terminal.locale()))));
         terminal.out().flush();
-        // Source: Kubespray 2.31, roles/kubernetes/client, artifacts_dir.
-        Path kubeconfig = (Files.isDirectory(changed.inventory())
-                        ? changed.inventory()
-                        : changed.inventory().resolveSibling(""))
-                .resolve("artifacts/admin.conf");
-        if (plan.action() == Action.INSTALL
-                && Files.exists(kubeconfig)
-                && !jangada.globals().quiet()) {
-            terminal.note(ClusterMessage.USE_KUBECTL, ShellWords.of(List.of(kubeconfig.toString())));
+        if (!jangada.globals().quiet()) {
+            printKubeconfig(plan);
         }
-        return isWell ? ExitCode.DONE : ExitCode.INCOMPLETE;
+        return isWell && isClean ? ExitCode.DONE : ExitCode.INCOMPLETE;
+    }
+
+    /** Source: Kubespray 2.31, roles/kubernetes/client. Without a load balancer, the file names the first control plane node. */
+    private void printKubeconfig(RunPlan plan) {
+        PlannedCluster cluster = changed.cluster();
+        Path inventory = changed.inventory().toAbsolutePath().normalize();
+        Path kubeconfig = (Files.isDirectory(inventory) ? inventory : inventory.resolveSibling(""))
+                .resolve("artifacts/admin.conf");
+        if (!Files.exists(kubeconfig)) {
+            return;
+        }
+        Terminal terminal = jangada.terminal();
+        List<String> controlPlane = cluster.hosts(HostRole.CONTROL_PLANE);
+        if (plan.action() == Action.RESET) {
+            terminal.note(ClusterMessage.KUBECONFIG_KEPT, kubeconfig);
+        } else if (plan.action() == Action.INSTALL
+                || plan.action() == Action.SCALE && plan.hosts().stream().anyMatch(controlPlane::contains)) {
+            terminal.note(ClusterMessage.USE_KUBECTL, ShellWords.of(List.of(kubeconfig.toString())));
+            new Endpoints(cluster, changed.installed())
+                    .secondApiServer()
+                    .ifPresent(url -> terminal.note(ClusterMessage.OTHER_API_SERVER, controlPlane.getFirst(), url));
+        }
     }
 }

@@ -7,13 +7,16 @@ import dev.jangada.kubespray.playbook.PlaybookEvent;
 import dev.jangada.kubespray.playbook.PlaybookListener;
 import dev.jangada.kubespray.run.RunReport;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows what a playbook does: a line for each play and each failure, and on a terminal a last line with the current task, the tries, and
+ * Shows what a playbook does: a line for each play, role and failure, and on a terminal a last line with the current task, the tries, and
  * the time.
  */
 final class LiveView implements PlaybookListener, AutoCloseable {
@@ -29,6 +32,9 @@ final class LiveView implements PlaybookListener, AutoCloseable {
     /** Messages of failures can fill a screen. They are whole at the end of the run. */
     private static final int MOST_LINES = 3;
 
+    /** How often a question is asked before the run is stopped for lack of an answer. */
+    private static final int MAX_PROMPTS = 5;
+
     private final Jangada jangada;
     private final Terminal terminal;
     private final TerminalWidth width;
@@ -37,6 +43,9 @@ final class LiveView implements PlaybookListener, AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("live-view").factory());
 
+    private final Set<String> roles = new HashSet<>();
+    private boolean isPlayShown;
+    private boolean isPaused;
     private int plays;
     private int play;
     private String playName = "";
@@ -75,11 +84,17 @@ final class LiveView implements PlaybookListener, AutoCloseable {
                     line(terminal.text(ClusterMessage.LIVE_PLAYBOOK, event.text("name")));
                 }
                 case PLAY -> {
-                    play++;
+                    play = event.number("number");
                     playName = event.text("name");
-                    line(shortened("%8s  %d/%d  %s".formatted(time(begun), play, plays, playName), 1));
+                    isPlayShown = false;
+                    roles.clear();
                 }
                 case TASK -> {
+                    // Ansible also announces plays without hosts, and all those after the last host has failed.
+                    if (!isPlayShown) {
+                        line(shortened("%8s  %d/%d  %s".formatted(time(begun), play, plays, playName), 1));
+                        isPlayShown = true;
+                    }
                     task = event.text("name");
                     taskBegun = System.nanoTime();
                     tries = "";
@@ -105,6 +120,11 @@ final class LiveView implements PlaybookListener, AutoCloseable {
     }
 
     private void result(PlaybookEvent event) {
+        // A task is named "ROLE : TASK". One play can take ten minutes, and its name says little about its roles.
+        String role = task.substring(0, Math.max(0, task.indexOf(" : ")));
+        if (event.text("status").equals("changed") && !role.isEmpty() && roles.add(role)) {
+            line(shortened("%8s      %s".formatted(time(begun), role), 1));
+        }
         boolean isUnreachable = event.text("status").equals("unreachable");
         if ((isUnreachable || event.text("status").equals("failed")) && ++failures <= MOST_FAILURES) {
             var failure = new RunReport.Failure(event.text("host"), task, event.text("message"), isUnreachable);
@@ -115,6 +135,34 @@ final class LiveView implements PlaybookListener, AutoCloseable {
     @Override
     public void printed(String line) {
         // It is in the log. Here the events tell the same in fewer lines.
+    }
+
+    /** Only "yes" continues. Enter does not: a key pressed earlier, or a closed terminal, would look the same. */
+    @Override
+    public boolean confirm(String prompt) {
+        setPaused(true);
+        try {
+            if (!terminal.canAsk()) {
+                terminal.note(ClusterMessage.PAUSE_UNANSWERED, prompt);
+                return false;
+            }
+            for (int attempt = 0; attempt < MAX_PROMPTS; attempt++) {
+                terminal.err().print(Terminal.printable(terminal.text(ClusterMessage.ASK_CONTINUE, prompt)) + " ");
+                terminal.err().flush();
+                String answer = terminal.in().line().strip().toLowerCase(Locale.ROOT);
+                if (answer.matches("y|yes|s|sim|n|no|não|nao")) {
+                    return !answer.startsWith("n");
+                }
+            }
+            return false;
+        } finally {
+            setPaused(false);
+        }
+    }
+
+    private synchronized void setPaused(boolean paused) {
+        clear();
+        isPaused = paused;
     }
 
     /**
@@ -140,7 +188,7 @@ final class LiveView implements PlaybookListener, AutoCloseable {
     }
 
     private synchronized void show() {
-        if (task.isEmpty()) {
+        if (task.isEmpty() || isPaused) {
             return;
         }
         String left = before.flatMap(report -> report.left(playName, task))

@@ -7,9 +7,10 @@ import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.playbook.PlaybookRunner;
-import dev.jangada.kubespray.playbook.SecretMask;
 import dev.jangada.kubespray.toolchain.Toolchain;
+import dev.jangada.kubespray.validation.InventoryComparison;
 import dev.jangada.kubespray.validation.KubesprayValidation;
+import dev.jangada.kubespray.variable.KubesprayVariables;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -33,13 +34,29 @@ final class OwnValidation {
             KubesprayOptions options,
             Passwords passwords,
             boolean withHosts) {
+        Toolchain toolchain = options.toolchain(jangada, cluster.release());
+        List<Finding> differences = differences(cluster, inventory, toolchain, passwords);
+        if (!differences.isEmpty()) {
+            // Kubespray's checks could connect to hosts that the user does not expect.
+            return differences;
+        }
         return withRunner(
                 jangada,
                 cluster,
                 inventory,
                 options,
                 passwords,
-                (runner, folder) -> KubesprayValidation.run(runner, folder, withHosts));
+                (runner, folder) -> KubesprayValidation.run(runner, cluster.release(), folder, withHosts));
+    }
+
+    /** Where Ansible reads an inventory differently, as far as Jangada relies on it. */
+    static List<Finding> differences(PlannedCluster cluster, Path inventory, Toolchain toolchain, Passwords passwords) {
+        return InventoryComparison.of(
+                cluster,
+                inventory,
+                toolchain,
+                passwords,
+                name -> KubesprayVariables.of(name).isPresent());
     }
 
     /**
@@ -60,8 +77,7 @@ final class OwnValidation {
         folders.list().stream().filter(left -> !left.isRunning()).forEach(folders::remove);
         JournalFolder folder = folders.create();
         try (FileChannel _ = folder.lock()) {
-            var runner = new PlaybookRunner(
-                    toolchain, inventory, KubesprayRun.facts(jangada, inventory), passwords, SecretMask.of(cluster));
+            PlaybookRunner runner = KubesprayRun.runner(jangada, toolchain, cluster, inventory, passwords);
             return work.apply(runner, folder.path());
         } catch (IOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);

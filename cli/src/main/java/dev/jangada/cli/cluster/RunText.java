@@ -57,11 +57,23 @@ final class RunText {
         recap(report.recap());
         slowest(report, before.map(RunReport::of));
         // Behind the recap: that of a hundred hosts is longer than the screen.
-        failures(report.failures());
+        // In a successful run, Kubespray has handled them.
+        failures(RunState.of(run) == RunState.DONE ? List.of() : report.failures());
         println("\n" + terminal.text(ClusterMessage.RUN_LOG, run.folder().id()));
         if (!EnumSet.of(RunState.DONE, RunState.RUNNING).contains(RunState.of(run))) {
-            println("\n" + terminal.text(ClusterMessage.HALF_DONE, run.command()));
+            println("\n"
+                    + terminal.text(
+                            isUntouched(report) ? ClusterMessage.NOTHING_DONE : ClusterMessage.HALF_DONE,
+                            run.command()));
         }
+    }
+
+    /** A task that has failed can have changed its host, but not one that could not connect. */
+    private static boolean isUntouched(RunReport report) {
+        return !report.failures().isEmpty()
+                && report.failures().stream().allMatch(Failure::isUnreachable)
+                && !report.recap().isEmpty()
+                && report.recap().values().stream().allMatch(counts -> counts.getOrDefault("changed", 0) == 0);
     }
 
     private String before(Duration duration) {

@@ -5,37 +5,88 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.ssh.SshConnector;
+import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.leftover.Leftover;
 import dev.jangada.kubespray.leftover.LeftoverSort;
+import dev.jangada.kubespray.leftover.SharedFiles;
+import dev.jangada.kubespray.run.RunPlan;
+import dev.jangada.problem.ExitCode;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
-/** Lists what Kubespray's reset has left on the hosts, and removes it if that is wanted. */
+/** Shows what Kubespray deletes from hosts besides the cluster, lists what it leaves there, and removes that on request. */
 final class Sweep {
+
+    /** The option of {@code reset} and {@code remove-node}. */
+    static final String OPTION = "--sweep";
 
     private static final int PARALLEL = 10;
 
     private final Jangada jangada;
     private final Terminal terminal;
     private final ChangedCluster changed;
+    private final List<String> hosts;
+    private boolean isIncomplete;
 
-    Sweep(Jangada jangada, ChangedCluster changed) {
+    /** Works on those hosts of a plan that answer. */
+    Sweep(Jangada jangada, ChangedCluster changed, RunPlan plan) {
         this.jangada = jangada;
         this.terminal = jangada.terminal();
         this.changed = changed;
+        this.hosts = plan.hosts().stream().filter(changed.installed()::answers).toList();
     }
 
-    /** Only lists it, and says how to remove it. */
-    void list(String command) {
-        if (print(onEach(Leftover::find), ClusterMessage.LEFT)) {
-            terminal.out().println(terminal.text(ClusterMessage.SWEEP_WITH, command));
+    /** Prints what the reset role of a plan deletes besides the cluster. */
+    void printSideEffects(RunPlan plan) {
+        if (hosts.isEmpty() || !plan.runsKubespray()) {
+            return;
         }
-        terminal.out().flush();
+        Optional<String> sysctlFile = plan.playbooks().stream()
+                .flatMap(playbook -> Optional.ofNullable(playbook.variables().get("sysctl_file_path")).stream())
+                .map(String::valueOf)
+                .findFirst();
+        Map<String, List<String>> found = onEach((host, values) -> SharedFiles.find(host, values, sysctlFile));
+        Map<String, List<String>> files = byItem(found, String::compareTo);
+        if (!files.isEmpty()) {
+            println(terminal.text(ClusterMessage.ALSO_DELETED));
+            files.forEach((path, names) -> println("  " + path + " (" + String.join(", ", names) + ")"));
+        }
+        if (isOnAny(values -> values.text("container_manager").orElse("").equals("docker"))) {
+            println(terminal.text(ClusterMessage.ALSO_DOCKER));
+        }
+        if (isOnAny(values -> values.written("flush_iptables").isEmpty() || values.isTrue("flush_iptables"))) {
+            println(terminal.text(ClusterMessage.ALSO_IPTABLES));
+        }
+        println(terminal.text(ClusterMessage.ALSO_RESOLVER));
+    }
+
+    private boolean isOnAny(Predicate<VariableValues> condition) {
+        return hosts.stream().map(changed.cluster()::values).anyMatch(condition);
+    }
+
+    /**
+     * Repairs name resolution, which would otherwise still ask the cluster, and lists everything else.
+     *
+     * @param command the command that removes it
+     */
+    ExitCode list(String command) {
+        Map<String, List<Leftover>> found = onEach((host, values) -> Leftover.remove(
+                host,
+                values,
+                Leftover.find(host, values).stream()
+                        .filter(leftover -> leftover.sort() == LeftoverSort.RESOLVER)
+                        .toList()));
+        if (print(found, ClusterMessage.LEFT, true)) {
+            println(terminal.text(ClusterMessage.SWEEP_WITH, command));
+        }
+        return end(found);
     }
 
     /**
@@ -43,64 +94,76 @@ final class Sweep {
      *
      * @param isAsked whether the administrator is asked before
      */
-    void run(boolean isAsked) {
+    ExitCode run(boolean isAsked) {
         Map<String, List<Leftover>> found = onEach(Leftover::find);
-        if (!print(found, ClusterMessage.LEFT)) {
-            terminal.note(ClusterMessage.NOTHING_LEFT);
-            return;
+        if (!print(found, ClusterMessage.LEFT, true)) {
+            if (!isIncomplete && !hosts.isEmpty()) {
+                terminal.note(ClusterMessage.NOTHING_LEFT);
+            }
+            return end(found);
         }
         if (isAsked) {
             Confirmation.require(jangada, ClusterMessage.ASK_SWEEP);
         }
         Map<String, List<Leftover>> still =
-                onEach(host -> Leftover.remove(host, found.getOrDefault(host.name(), List.of())));
-        if (!print(still, ClusterMessage.STILL_LEFT)) {
-            terminal.out().println(terminal.text(ClusterMessage.SWEPT));
+                onEach((host, values) -> Leftover.remove(host, values, found.getOrDefault(host.name(), List.of())));
+        isIncomplete |= print(still, ClusterMessage.STILL_LEFT, true);
+        if (!isIncomplete) {
+            println(terminal.text(ClusterMessage.SWEPT));
         }
-        terminal.out().flush();
+        return end(still);
     }
 
-    private Map<String, List<Leftover>> onEach(Function<ConnectedHost, List<Leftover>> work) {
-        record Result(String host, List<Leftover> leftovers) {}
-        var results = new HashMap<String, List<Leftover>>();
+    private ExitCode end(Map<String, List<Leftover>> left) {
+        var _ = print(left, ClusterMessage.DATA_KEPT, false);
+        terminal.out().flush();
+        return isIncomplete ? ExitCode.INCOMPLETE : ExitCode.DONE;
+    }
+
+    private <T> Map<String, List<T>> onEach(BiFunction<ConnectedHost, VariableValues, List<T>> work) {
+        var results = new LinkedHashMap<String, List<T>>();
         try (SshConnector ssh = changed.finder().connector(changed.hosts(), SshConnector.USUAL_LIMIT)) {
-            ssh.<Result>onEach(
-                            changed.hosts().hosts(),
+            ssh.<Map<String, List<T>>>onEach(
+                            hosts.stream().map(changed.hosts()::named).toList(),
                             PARALLEL,
-                            host -> new Result(host.name(), work.apply(host)),
-                            (host, problem) -> {
+                            host -> Map.of(
+                                    host.name(),
+                                    work.apply(host, changed.cluster().values(host.name()))),
+                            (_, problem) -> {
                                 jangada.globals().user().notices().warn(problem);
-                                return new Result(host.name(), List.of());
+                                return Map.of();
                             })
-                    .forEach(result -> results.put(result.host(), result.leftovers()));
+                    .forEach(results::putAll);
         }
+        isIncomplete |= results.size() < hosts.size();
         return results;
     }
 
-    /** Prints a line for each thing with its hosts, and returns whether any of it can be removed. */
-    private boolean print(Map<String, List<Leftover>> found, ClusterMessage title) {
-        var hosts = new TreeMap<Leftover, List<String>>(
-                Comparator.comparing(Leftover::sort).thenComparing(Leftover::item));
-        changed.cluster()
-                .hosts()
-                .forEach(host -> found.getOrDefault(host, List.of())
-                        .forEach(leftover -> hosts.computeIfAbsent(leftover, _ -> new ArrayList<>())
-                                .add(host)));
-        boolean isAny = hosts.keySet().stream().anyMatch(leftover -> leftover.sort() != LeftoverSort.DATA);
-        if (isAny) {
-            terminal.out().println("\n" + terminal.text(title));
+    /** Prints the removable things, or the others, each with its hosts; returns whether there are any. */
+    private boolean print(Map<String, List<Leftover>> found, ClusterMessage title, boolean removable) {
+        Map<Leftover, List<String>> items =
+                byItem(found, Comparator.comparing(Leftover::sort).thenComparing(Leftover::item));
+        items.keySet().removeIf(leftover -> leftover.sort().isRemovable() != removable);
+        if (!items.isEmpty()) {
+            println("");
+            println(terminal.text(title));
         }
-        boolean isKept = false;
-        for (Map.Entry<Leftover, List<String>> entry : hosts.entrySet()) {
-            if (entry.getKey().sort() == LeftoverSort.DATA && !isKept) {
-                terminal.out().println("\n" + terminal.text(ClusterMessage.DATA_KEPT));
-                isKept = true;
-            }
-            terminal.out()
-                    .println(Terminal.printable(
-                            "  " + terminal.text(entry.getKey().sort()) + ": "
-                                    + entry.getKey().item() + " (" + String.join(", ", entry.getValue()) + ")"));
+        items.forEach((leftover, names) -> println("  " + terminal.text(leftover.sort()) + ": " + leftover.item() + " ("
+                + String.join(", ", names) + ")"));
+        return !items.isEmpty();
+    }
+
+    private <T> Map<T, List<String>> byItem(Map<String, List<T>> found, Comparator<T> order) {
+        var items = new TreeMap<T, List<String>>(order);
+        for (String host : hosts) {
+            found.getOrDefault(host, List.of())
+                    .forEach(item ->
+                            items.computeIfAbsent(item, _ -> new ArrayList<>()).add(host));
         }
-        return isAny;
+        return items;
+    }
+
+    private void println(String line) {
+        terminal.out().println(Terminal.printable(line));
     }
 }

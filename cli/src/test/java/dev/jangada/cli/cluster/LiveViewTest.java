@@ -99,6 +99,24 @@ class LiveViewTest {
     }
 
     @Test
+    void playsWithoutTasksAreLeftOutAndRolesAreShownOnce() {
+        try (var view = view(false, Optional.empty())) {
+            view.on(event("playbook", "name", "cluster.yml", "plays", "15"));
+            view.on(event("play", "name", "Prepare for etcd install", "number", "6"));
+            for (String task : List.of("download : Download item", "download : Extract")) {
+                view.on(event("task", "name", task));
+                view.on(event("result", "host", "node1", "status", "changed"));
+            }
+            view.on(event("play", "name", "Install etcd", "number", "8"));
+            view.on(event("recap"));
+        }
+        assertThat(err.toString())
+                .contains("6/15  Prepare for etcd install")
+                .containsOnlyOnce(" download\n")
+                .doesNotContain("8/15");
+    }
+
+    @Test
     void aFileGetsWholeLinesWithoutCommandsForATerminal() {
         try (var view = view(false, Optional.empty())) {
             view.on(event("playbook", "name", "cluster.yml"));
@@ -109,7 +127,7 @@ class LiveViewTest {
             view.on(event("result", "host", "node1", "status", "failed", "message", ""));
         }
         assertThat(err.toString())
-                .contains(PLAY, TASK, "ção 4\n", "node1 failed at \"Join\": its message is hidden")
+                .contains(PLAY, TASK, "ção 4\n", "node1 failed at \"Join\": Kubespray hides the output")
                 .doesNotContain("\033", "\r", "…");
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.kubespray.health;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostsMessage;
+import dev.jangada.kubespray.KubectlScript;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -47,7 +48,12 @@ public record ClusterHealth(List<Member> nodes, List<Member> systemPods, List<Me
     public static ClusterHealth read(ConnectedHost host, String dnsDomain) {
         String question = DnsQuestion.of("kubernetes.default.svc." + dnsDomain);
         List<String> lines = host.asRoot()
-                .output(Command.of("sh", "-c", Tables.text(ClusterHealth.class, SCRIPT), SCRIPT, question)
+                .output(Command.of(
+                                "sh",
+                                "-c",
+                                KubectlScript.before(Tables.text(ClusterHealth.class, SCRIPT)),
+                                SCRIPT,
+                                question)
                         .within(LIMIT))
                 .lines()
                 .toList();

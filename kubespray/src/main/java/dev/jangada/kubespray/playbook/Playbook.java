@@ -5,14 +5,14 @@ import dev.jangada.kubespray.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * A playbook with its arguments.
  *
  * @param file its path in Kubespray's directory, or the file name of one of Jangada's own
- * @param content the text of one of Jangada's own playbooks
+ * @param files the text of one of Jangada's own playbooks and of the files that it reads, by name
  * @param before playbooks of Kubespray that run first in the same process, so that the groups they create still exist
  * @param limit the hosts on which it runs ({@code --limit}); none for all
  * @param tags the tags of the tasks to run ({@code --tags}); none for all
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record Playbook(
         String file,
-        Optional<String> content,
+        Map<String, String> files,
         List<String> before,
         List<String> limit,
         List<String> tags,
@@ -30,6 +30,7 @@ public record Playbook(
 
     /** Copies the collections. */
     public Playbook {
+        files = Map.copyOf(files);
         before = List.copyOf(before);
         limit = List.copyOf(limit);
         tags = List.copyOf(tags);
@@ -39,33 +40,47 @@ public record Playbook(
 
     /** A playbook of Kubespray on all hosts. */
     public static Playbook of(String file) {
-        return new Playbook(file, Optional.empty(), List.of(), List.of(), List.of(), List.of(), Map.of());
+        return new Playbook(file, Map.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
     }
 
     /** One of Jangada's own playbooks, from a resource beside a class. It can use Kubespray's roles. */
     public static Playbook bundled(Class<?> owner, String name) {
         return new Playbook(
-                name, Optional.of(Tables.text(owner, name)), List.of(), List.of(), List.of(), List.of(), Map.of());
+                name, Map.of(name, Tables.text(owner, name)), List.of(), List.of(), List.of(), List.of(), Map.of());
+    }
+
+    /** The same with another resource in its directory. */
+    public Playbook withFile(Class<?> owner, String name) {
+        var all = new TreeMap<>(files);
+        all.put(name, Tables.text(owner, name));
+        return new Playbook(file, all, before, limit, tags, skippedTags, variables);
     }
 
     /** The same after another playbook of Kubespray. */
     public Playbook after(String other) {
-        return new Playbook(file, content, List.of(other), limit, tags, skippedTags, variables);
+        return new Playbook(file, files, List.of(other), limit, tags, skippedTags, variables);
     }
 
     /** The same on some hosts. */
     public Playbook on(List<String> hosts) {
-        return new Playbook(file, content, before, hosts, tags, skippedTags, variables);
+        return new Playbook(file, files, before, hosts, tags, skippedTags, variables);
+    }
+
+    /** The same on all but some hosts. */
+    public Playbook without(Set<String> hosts) {
+        var pattern = new ArrayList<>(List.of("all"));
+        hosts.stream().sorted().forEach(host -> pattern.add("!" + host));
+        return hosts.isEmpty() ? this : on(pattern);
     }
 
     /** The same with some tasks only. */
     public Playbook withTags(String... some) {
-        return new Playbook(file, content, before, limit, List.of(some), skippedTags, variables);
+        return new Playbook(file, files, before, limit, List.of(some), skippedTags, variables);
     }
 
     /** The same without some tasks. */
     public Playbook withoutTags(String... some) {
-        return new Playbook(file, content, before, limit, tags, List.of(some), variables);
+        return new Playbook(file, files, before, limit, tags, List.of(some), variables);
     }
 
     /** The options of {@code ansible-playbook} for it. */
@@ -101,6 +116,6 @@ public record Playbook(
     public Playbook with(Map<String, Object> others) {
         var all = new TreeMap<>(variables);
         all.putAll(others);
-        return new Playbook(file, content, before, limit, tags, skippedTags, all);
+        return new Playbook(file, files, before, limit, tags, skippedTags, all);
     }
 }

@@ -11,11 +11,14 @@ import java.util.Optional;
  */
 public record PlaybookEvent(ObjectNode json) {
 
+    /** The status of a result after which Ansible waits for {@link PlaybookListener#confirm}; its message is the prompt. */
+    static final String PAUSED = "paused";
+
     /** The types of events. */
     public enum Type {
         /** A playbook begins: {@code name}, {@code plays}, and the versions of {@code ansible} and {@code python}. */
         PLAYBOOK,
-        /** A play begins: {@code name}. */
+        /** A play, or its next batch of hosts, begins: {@code name}, {@code number}. */
         PLAY,
         /** A task begins: {@code name}. */
         TASK,

@@ -1,19 +1,13 @@
 package dev.jangada.kubespray.playbook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.PrivateFiles;
-import dev.jangada.kube.model.Json;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,10 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +30,15 @@ public final class PlaybookRunner {
 
     private static final String EVENTS = "jangada_events.py";
     private static final String SUPERVISE = "supervise.py";
+    private static final Path ACCOUNT_HOME = Path.of(System.getProperty("user.home", "/"));
 
     private final Toolchain toolchain;
     private final Path inventory;
     private final Path cache;
     private final Passwords passwords;
     private final SecretMask mask;
-    private volatile @Nullable Process running;
+    private Path home = ACCOUNT_HOME;
+    private volatile @Nullable PlaybookProcess running;
     private volatile boolean isStopped;
 
     /**
@@ -61,6 +53,12 @@ public final class PlaybookRunner {
         this.cache = cache;
         this.passwords = passwords;
         this.mask = mask;
+    }
+
+    /** Sets the home directory whose SSH keys and known hosts Jangada uses, so that Ansible uses them too. */
+    public PlaybookRunner withHome(Path directory) {
+        home = directory;
+        return this;
     }
 
     /**
@@ -82,7 +80,7 @@ public final class PlaybookRunner {
             PrivateFiles.createDirectories(cache);
             Passwords.Options secrets = passwords.options(folder);
             try {
-                return run(words(supervise, playbook, folder, secrets), plugins, listener, secrets);
+                return run(words(supervise, playbook, folder, secrets), folder, plugins, listener, secrets);
             } finally {
                 secrets.delete();
             }
@@ -99,150 +97,60 @@ public final class PlaybookRunner {
             throws IOException {
         var words = new ArrayList<>(List.of(toolchain.python().toString(), supervise.toString()));
         words.addAll(toolchain.ansiblePlaybook());
+        words.addAll(toolchain.mirrorOptions(folder));
         words.addAll(List.of("--inventory", inventory.toString(), "--become"));
         words.addAll(secrets.words());
         words.addAll(playbook.options());
         playbook.before()
                 .forEach(file -> words.add(toolchain.kubespray().resolve(file).toString()));
-        Path file = toolchain.kubespray().resolve(playbook.file());
-        if (playbook.content().isPresent()) {
-            file = folder.resolve(playbook.file());
-            AtomicFile.replace(file, playbook.content().get().getBytes(StandardCharsets.UTF_8));
+        for (Map.Entry<String, String> file : playbook.files().entrySet()) {
+            AtomicFile.replace(folder.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
         }
-        words.add(file.toString());
+        Path directory = playbook.files().isEmpty() ? toolchain.kubespray() : folder;
+        words.add(directory.resolve(playbook.file()).toString());
         return words;
     }
 
-    private int run(List<String> words, Path plugins, PlaybookListener listener, Passwords.Options secrets)
+    private int run(List<String> words, Path folder, Path plugins, PlaybookListener listener, Passwords.Options secrets)
             throws IOException {
         String mark = UUID.randomUUID() + " ";
         var builder = new ProcessBuilder(words).redirectErrorStream(true);
         AnsibleEnvironment.prepare(builder, toolchain.python(), Optional.of(toolchain.kubespray()));
-        environment(builder.environment(), plugins, mark);
-        Process process = builder.start();
+        environment(builder.environment(), folder, plugins, mark);
+        var process = new PlaybookProcess(builder.start(), mark, mask, listener, secrets);
         running = process;
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try {
             if (isStopped) {
-                interrupt(process);
+                process.interrupt();
             }
-            Future<?> reading = threads.submit(() -> {
-                read(process, mark, listener, secrets);
-                return null;
-            });
-            int exit = await(process);
-            reading.get();
-            // A signal that comes while Ansible begins or ends has other codes.
-            return isStopped && exit != 0 ? INTERRUPTED : exit;
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return INTERRUPTED;
+            return process.await();
         } finally {
             running = null;
         }
     }
 
-    /** Waits for the end. An interrupt of this thread is passed on to Ansible, which then needs a moment. */
-    private static int await(Process process) throws IOException {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return process.waitFor();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                    interrupt(process);
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    private static void interrupt(Process process) throws IOException {
-        // supervise.py sends the signal when its input ends, and kills Ansible if that does not help.
-        process.getOutputStream().close();
-    }
-
     /** Interrupts Ansible as Ctrl-C does, and begins no further playbook. What a host is doing at this moment may go on there. */
     public void stop() {
         isStopped = true;
-        Process process = running;
+        PlaybookProcess process = running;
         if (process != null) {
-            try {
-                interrupt(process);
-            } catch (IOException endedAlready) {
-                return;
-            }
+            process.interrupt();
         }
     }
 
-    private void environment(Map<String, String> variables, Path plugins, String mark) {
+    private void environment(Map<String, String> variables, Path folder, Path plugins, String mark) throws IOException {
         variables.put("ANSIBLE_CALLBACK_PLUGINS", plugins.toString());
         variables.put("ANSIBLE_CALLBACKS_ENABLED", "jangada_events");
         variables.put("JANGADA_EVENTS", mark);
         variables.put("ANSIBLE_CACHE_PLUGIN_CONNECTION", cache.toString());
         variables.put("ANSIBLE_HOST_KEY_CHECKING", "True");
+        String configuration = SshHome.configuration(home, ACCOUNT_HOME, folder)
+                .map(file -> " -F '" + file.toString().replace("'", "'\\''") + "'")
+                .orElse("");
         // A host that has died is noticed after two minutes. Otherwise, ssh would wait for hours.
         variables.put(
                 "ANSIBLE_SSH_ARGS",
                 "-o ControlMaster=auto -o ControlPersist=60s -o ConnectionAttempts=10"
-                        + " -o ServerAliveInterval=20 -o ServerAliveCountMax=6");
-    }
-
-    private void read(Process process, String mark, PlaybookListener listener, Passwords.Options secrets)
-            throws IOException {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            try {
-                SecretMask.Lines printed = mask.lines();
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    int begin = line.indexOf(mark);
-                    if (begin < 0) {
-                        listener.printed(printed.hide(line));
-                        continue;
-                    }
-                    // Ansible has read the passwords.
-                    secrets.delete();
-                    if (begin > 0) {
-                        listener.printed(printed.hide(line.substring(0, begin)));
-                    }
-                    Optional<PlaybookEvent> event = event(line.substring(begin + mark.length()));
-                    if (event.isPresent()) {
-                        listener.on(event.get());
-                    } else {
-                        listener.printed(printed.hide(line.substring(begin + mark.length())));
-                    }
-                }
-            } catch (IOException | RuntimeException e) {
-                // For example, the disk is full. Without a reader, Ansible would break off in the middle of a task.
-                interrupt(process);
-                lines.transferTo(Writer.nullWriter());
-                throw e;
-            }
-        }
-    }
-
-    /** An event without secrets; empty if something else was printed into its line. */
-    private Optional<PlaybookEvent> event(String line) {
-        try {
-            if (Json.mapper().readTree(line) instanceof ObjectNode fields) {
-                hide(fields, "name", mask::hideInName);
-                hide(fields, "message", mask::hide);
-                return Optional.of(new PlaybookEvent(fields));
-            }
-            return Optional.empty();
-        } catch (JsonProcessingException broken) {
-            return Optional.empty();
-        }
-    }
-
-    private static void hide(ObjectNode fields, String field, UnaryOperator<String> hidden) {
-        if (fields.has(field)) {
-            fields.put(field, hidden.apply(fields.get(field).asText()));
-        }
+                        + " -o ServerAliveInterval=20 -o ServerAliveCountMax=6" + configuration);
     }
 }

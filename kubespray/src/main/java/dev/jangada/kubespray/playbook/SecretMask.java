@@ -42,6 +42,10 @@ public final class SecretMask {
             // A token of kubeadm, and the key of its certificates.
             Pattern.compile("()\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b"),
             Pattern.compile("(certificate-key[\"', =]+)[0-9a-f]{64}"),
+            Pattern.compile("(?i)(certificate key:(?:\\\\n|[\\s\"',])+)[0-9a-f]{64}"),
+            // Credentials in a URL, and the signature of a presigned one.
+            Pattern.compile("(://)[^/\\s\"']+(?=@)"),
+            Pattern.compile("(?i)([?&](?:[\\w-]*signature|sig|[\\w-]*credential|[\\w-]*key)=)[^&\\s\"']+"),
             Pattern.compile("()\\beyJ[\\w-]{10,}\\.[\\w-]+\\.[\\w-]*"));
 
     /** A word behind one that says what it is. */
@@ -72,7 +76,10 @@ public final class SecretMask {
             add(name, TextNode.valueOf(value.asText()), values);
         } else if (value.isTextual()) {
             String text = value.textValue();
-            if (NAME.matcher(name).find() && text.length() >= SHORTEST && !text.contains("{{")) {
+            if (NAME.matcher(name).find()
+                    && text.length() >= SHORTEST
+                    && !text.contains("{{")
+                    && !text.matches("(?i)true|false")) {
                 values.add(text);
                 // Ansible prints results as JSON, and those of several lines also line by line.
                 String escaped = value.toString();

@@ -9,6 +9,7 @@ import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +76,43 @@ public final class InstalledHosts {
     }
 
     /** Whether a host has a role already. */
-    boolean has(String name, HostRole role) {
+    public boolean has(String name, HostRole role) {
         return host(name).filter(host -> host.roles().contains(role)).isPresent();
+    }
+
+    /** Those of some hosts that have a role already. */
+    public List<String> among(List<String> names, HostRole role) {
+        return names.stream().filter(name -> has(name, role)).toList();
+    }
+
+    /** Those of some hosts that do not have a role yet. */
+    List<String> missing(List<String> names, HostRole role) {
+        return names.stream().filter(name -> !has(name, role)).toList();
+    }
+
+    /** Whether a host answered. */
+    public boolean answers(String name) {
+        return hosts.containsKey(name);
+    }
+
+    /** Whether a host answers and has no part of a cluster. */
+    boolean isBlank(String name) {
+        return host(name).filter(InstalledHost::isBlank).isPresent();
+    }
+
+    /** Whether a run that was to add a host has failed. */
+    boolean isUnfinished(String name) {
+        return host(name).filter(InstalledHost::isUnfinished).isPresent();
+    }
+
+    /** The members of etcd, as listed by the host that sees the most healthy ones; none if no host could be asked. */
+    List<EtcdMember> members() {
+        return hosts.values().stream()
+                .map(InstalledHost::members)
+                .filter(members -> !members.isEmpty())
+                .max(Comparator.comparingLong(members ->
+                        members.stream().filter(EtcdMember::isHealthy).count()))
+                .orElse(List.of());
     }
 
     /** The names of the hosts that are not in the cluster yet. */

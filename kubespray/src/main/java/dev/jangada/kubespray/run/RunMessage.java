@@ -40,8 +40,6 @@ public enum RunMessage implements Message {
     REMOVES_FIRST_HOST,
     /** An even number of members would be left: hosts, how many would be left. */
     LEAVES_EVEN_ETCD,
-    /** A member of etcd does not answer: host, reason. */
-    DEAD_MEMBER,
     /** Another run changes the cluster: cluster, action, ID. */
     ALREADY_RUNNING,
     /** Another run changes the hosts, as they say: who and what. */
@@ -54,13 +52,36 @@ public enum RunMessage implements Message {
     UNREADABLE_RUN,
     /** No run has this ID: ID. */
     NO_RUN,
-    /** What to do after an action. */
-    AFTER_CONTROL_PLANE,
-    AFTER_ETCD,
-    /** Hosts. */
+    /** After the removal of workers: hosts. */
     AFTER_REMOVAL,
-    /** Hosts of the control plane. */
-    AFTER_CONTROL_PLANE_REMOVAL,
     /** Hosts. */
     AFTER_UNREACHABLE,
+    /** No installed host would be left in a group: hosts, group. */
+    REMOVES_LAST_HOST,
+    /** No etcd member is healthy: the lost hosts. */
+    NO_QUORUM,
+    /** A member that would be removed as lost is healthy: name, address. */
+    MEMBER_STILL_RUNS,
+    /** etcd has a dead member that the inventory does not have: name, address. */
+    UNKNOWN_MEMBER,
+    /** A reinstalled host is still a member: host. */
+    EMPTY_MEMBER,
+    /** A new member has the name of another position: host, name, the host at that position, a free name. */
+    MEMBER_NAME_TAKEN,
+    /** A node has another address: host, its address, that of the inventory. */
+    CHANGED_NODE_ADDRESS,
+    /** Before the removal of lost hosts: hosts. */
+    REMOVES_LOST_HOSTS,
+    /** Before the removal of a dead member: name, address. */
+    REMOVES_MEMBER,
+    /** Before a run: addresses. */
+    FORMER_API_SERVER,
+    /** After the removal of control plane nodes or etcd members: hosts. */
+    AFTER_SERVER_REMOVAL,
+    /** After the removal of lost hosts: hosts, a free member name. */
+    AFTER_LOSS,
+    /** The local load balancers lack an API server, or have a former one: hosts. */
+    OUTDATED_PROXIES,
+    /** API servers lack an etcd member, or have a former one: hosts. */
+    OUTDATED_ETCD_SERVERS,
 }

@@ -89,6 +89,13 @@ public final class RunRecorder implements PlaybookListener, AutoCloseable {
         next.printed(line);
     }
 
+    @Override
+    public boolean confirm(String prompt) {
+        boolean isConfirmed = next.confirm(prompt);
+        log.println(prompt + (isConfirmed ? " yes" : " no"));
+        return isConfirmed;
+    }
+
     /** Records the end. */
     void end(int exit) {
         journal.appendAndSync(Json.object()

@@ -2,7 +2,7 @@ package dev.jangada.kubespray.run;
 
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
-import java.time.Duration;
+import dev.jangada.kubespray.KubectlScript;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,7 @@ import java.util.Optional;
  */
 public record RunningObjects(Map<String, Integer> counts, List<String> namespaces) {
 
-    private static final String GET = "PATH=$PATH:/usr/local/bin exec kubectl --kubeconfig=/etc/kubernetes/admin.conf"
-            + " --request-timeout=10s get ";
+    private static final String GET = "local_kubectl get ";
 
     private static final String LIST = GET + "--all-namespaces --output=name"
             + " nodes,namespaces,deployments,statefulsets,daemonsets,cronjobs,persistentvolumes";
@@ -58,6 +57,6 @@ public record RunningObjects(Map<String, Integer> counts, List<String> namespace
     }
 
     private static String kubectl(ConnectedHost host, String command) {
-        return host.asRoot().output(Command.of("sh", "-c", command).within(Duration.ofSeconds(30)));
+        return host.asRoot().output(Command.of("sh", "-c", KubectlScript.before(command)));
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.kubespray.playbook.Playbook;
 import dev.jangada.kubespray.playbook.PlaybookEvent;
 import dev.jangada.kubespray.playbook.PlaybookListener;
 import dev.jangada.kubespray.playbook.PlaybookRunner;
+import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.problem.LocalizedMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,10 +18,12 @@ import java.util.Optional;
 /** Runs the checks with which each playbook of Kubespray begins, and makes findings of their failures. */
 public final class KubesprayValidation implements PlaybookListener {
 
-    private static final Playbook INVENTORY = Playbook.of("playbooks/boilerplate.yml");
-
-    /** Without other tags, so that nothing is installed on the hosts. */
-    private static final Playbook HOSTS = Playbook.of("cluster.yml").withTags("facts", "asserts");
+    /**
+     * The roles after {@code kubernetes/preinstall}. The tag {@code facts} selects some of their tasks, which need a container runtime or
+     * variables of tasks that it does not select.
+     */
+    private static final List<String> LATER_ROLES = List.of(
+            "container-engine", "download", "etcd", "node", "master", "control-plane", "client", "kubeadm", "network");
 
     private record Failure(String task, String message) {}
 
@@ -37,13 +40,32 @@ public final class KubesprayValidation implements PlaybookListener {
      * @param withHosts whether the hosts are checked too, over SSH
      * @return what Kubespray refuses
      */
-    public static List<Finding> run(PlaybookRunner runner, Path folder, boolean withHosts) {
+    public static List<Finding> run(PlaybookRunner runner, KubesprayRelease release, Path folder, boolean withHosts) {
         var validation = new KubesprayValidation();
-        int exit = runner.run(INVENTORY, folder, validation);
+        int exit = runner.run(ofInventory(release), folder, validation);
         if (exit == 0 && withHosts) {
-            exit = runner.run(HOSTS, folder, validation);
+            exit = runner.run(ofHosts(release), folder, validation);
         }
         return validation.findings(exit);
+    }
+
+    /** Release 2.23 has no checks of the inventory alone; its playbook shows that Ansible can read the inventory. */
+    static Playbook ofInventory(KubesprayRelease release) {
+        return Playbook.of(release.isSince(24) ? "playbooks/boilerplate.yml" : "playbooks/legacy_groups.yml");
+    }
+
+    /** The checks of the role {@code kubernetes/preinstall}, without any task that changes a host. */
+    static Playbook ofHosts(KubesprayRelease release) {
+        var skipped = new ArrayList<>(LATER_ROLES);
+        if (!release.isSince(24)) {
+            // There, this role is tagged "always". It sets host names and installs packages.
+            skipped.add("bootstrap-os");
+        }
+        return Playbook.of("cluster.yml")
+                .withTags("facts", "asserts")
+                .withoutTags(skipped.toArray(String[]::new))
+                // Up to 2.27, the ping check installs a package.
+                .with(release.isSince(28) ? Map.of() : Map.of("ping_access_ip", false));
     }
 
     @Override

@@ -10,11 +10,14 @@ import os
 import re
 import sys
 import time
+from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.executor.task_result import TaskResult
 from ansible.parsing.yaml.objects import AnsibleVaultEncryptedUnicode
 from ansible.plugins.callback import CallbackBase
 from ansible.release import __version__
+from ansible.vars.plugins import get_vars_from_inventory_sources
 
 DOCUMENTATION = """
 name: jangada_events
@@ -23,7 +26,8 @@ short_description: Prints the progress of a playbook for Jangada
 description: Prints plays, tasks, results of hosts without their content, and retries.
 """
 
-LONGEST = 1000
+# Jangada masks the output of a failed command once more, and shows only its last lines.
+MAX_OUTPUT = 100_000
 HIDDEN = "********"
 # SecretMask.java has the same names.
 NAME = re.compile(r"(?i)pass|secret|token|credential|private|certificate_key|_key$|_pw$")
@@ -55,7 +59,7 @@ class Filter:
             except AnsibleError:
                 # Without its password nothing can print it.
                 return
-            if len(secret) >= SHORTEST and "{{" not in secret:
+            if len(secret) >= SHORTEST and "{{" not in secret and secret.lower() not in ("true", "false"):
                 # Results are printed as JSON, and those of several lines also line by line.
                 lines = (line.strip() for line in secret.splitlines())
                 self.secrets.update((secret, json.dumps(secret)[1:-1], *(line for line in lines if len(line) >= SHORTEST)))
@@ -72,6 +76,49 @@ class Filter:
         return getattr(self.stream, name)
 
 
+def is_action(task: Any, name: str) -> bool:
+    return str(task.action).rpartition(".")[2] == name
+
+
+def keep_download_errors() -> None:
+    """Kubespray sets no_log on downloads because of proxy passwords in their environment. The error of get_url contains none."""
+    clean_copy = TaskResult.clean_copy
+
+    def with_error(result: Any) -> Any:
+        copy = clean_copy(result)
+        if is_action(result._task, "get_url"):
+            copy.download_error = " ".join(str(result._result.get(field) or "") for field in ("msg", "response"))
+        return copy
+
+    TaskResult.clean_copy = with_error
+
+
+def cause(result: Any) -> dict[str, Any]:
+    """Why a task failed; of a loop, why its first failed item did. Empty for no_log, except for downloads."""
+    task, content = result._task, result._result
+    if is_action(task, "get_url") and not task.loop and "unreachable" not in content:
+        return {"url": str(task.args.get("url", "")), "msg": getattr(result, "download_error", "")}
+    failed = [item for item in content.get("results") or () if isinstance(item, dict) and item.get("failed")]
+    content = failed[0] if failed else content
+    if task.no_log is True or content.get("_ansible_no_log") or "censored" in content:
+        return {}
+
+    def text(*fields: str) -> str:
+        # With a terminal, as for raw tasks, ssh prints the command's errors on stdout, and only this line on stderr.
+        values = (re.sub(r"(?m)^(Shared c|C)onnection to \S+ closed\.\s*", "", str(content.get(field) or "")) for field in fields)
+        return next((value for value in values if value.strip()), "")
+
+    command = content.get("cmd") or ""
+    # The message of assert is often the same for many conditions.
+    condition = f" ({content['assertion']})" if isinstance(content.get("assertion"), str) else ""
+    return {
+        "msg": text("msg") + condition,
+        "cmd": " ".join(map(str, command)) if isinstance(command, list) else str(command),
+        "rc": content.get("rc"),
+        "output": text("stderr", "module_stderr", "stdout", "module_stdout"),
+    }
+
+
 class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "notification"
@@ -81,7 +128,9 @@ class CallbackModule(CallbackBase):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.mark = os.environ.get("JANGADA_EVENTS", "")
-        self.groups = None
+        self.plays: list[str] = []
+        self.learned: set[Any] = set()
+        keep_download_errors()
         self.filter = Filter(sys.stdout)
         sys.stdout = self.filter
         sys.stderr = Filter(sys.stderr)
@@ -95,17 +144,19 @@ class CallbackModule(CallbackBase):
     def v2_playbook_on_start(self, playbook):
         name = os.path.basename(playbook._file_name)
         python = ".".join(map(str, sys.version_info[:3]))
+        self.plays = [play._uuid for play in playbook.get_plays()]
         self.emit("playbook", name=name, plays=len(playbook.get_plays()), ansible=__version__, python=python)
 
     def v2_playbook_on_play_start(self, play):
         variables = play.get_variable_manager()
-        # Kubespray makes groups such as k8s_cluster itself if the inventory has none, and only then do their variables count.
-        groups = {name: len(hosts) for name, hosts in variables._inventory.get_groups_dict().items()}
-        if groups != self.groups:
-            self.groups = groups
-            for host in variables._inventory.get_hosts():
-                self.filter.learn("", variables.get_vars(host=host, include_hostvars=False))
-        self.emit("play", name=play.get_name())
+        inventory = variables._inventory
+        # Only the inventory has secrets by name: facts have keys such as systemd-ask-password-console.service. It is read before each play,
+        # because Kubespray creates groups such as k8s_cluster itself.
+        for entity in {*inventory.groups.values(), *inventory.hosts.values()} - self.learned:
+            self.learned.add(entity)
+            self.filter.learn("", entity.vars)
+            self.filter.learn("", get_vars_from_inventory_sources(variables._loader, inventory._sources, [entity], "all"))
+        self.emit("play", name=play.get_name(), number=self.plays.index(play._uuid) + 1 if play._uuid in self.plays else 0)
 
     def v2_playbook_on_task_start(self, task, is_conditional):
         self.emit("task", name=task.get_name())
@@ -114,30 +165,25 @@ class CallbackModule(CallbackBase):
         self.emit("task", name=task.get_name())
 
     def result(self, result, status):
-        content = result._result
         fields = {"host": result._host.get_name(), "status": status}
         if status in ("failed", "ignored", "unreachable"):
-            # In one line, as it is shown.
-            fields["message"] = " ".join(self.filter.hide(self.message(result._task, content)).split())[:LONGEST]
+            fields["cause"] = {
+                name: self.filter.hide(value)[-MAX_OUTPUT:] if isinstance(value, str) else value for name, value in cause(result).items()
+            }
         self.emit("result", **fields)
 
-    @staticmethod
-    def message(task, content):
-        """The message of a failed task; of a loop, that of the first item that failed."""
-        if task.no_log or content.get("_ansible_no_log"):
-            return ""
-        failed = [item for item in content.get("results") or () if isinstance(item, dict) and item.get("failed")]
-        if failed and not failed[0].get("_ansible_no_log"):
-            content = failed[0]
-        message = content.get("msg", "")
-        if not isinstance(message, str):
-            return ""
-        # What assert has found to be wrong; its own message is often the same for many conditions.
-        condition = content.get("assertion")
-        return f"{message} ({condition})" if isinstance(condition, str) else message
+    def pause(self, result: Any) -> None:
+        """Without a terminal, Ansible does not wait at a prompt. Callbacks run in its main thread, so waiting here holds the play."""
+        prompt = re.sub(r"\s*\(Press Enter.*\)", "", str(result._task.args.get("prompt") or result._task.get_name()))
+        self.emit("result", host=result._host.get_name(), status="paused", cause={"msg": prompt})
+        if not os.read(int(os.environ["JANGADA_ANSWERS"]), 1):
+            raise KeyboardInterrupt
 
     def v2_runner_on_ok(self, result):
-        self.result(result, "changed" if result._result.get("changed") else "ok")
+        if is_action(result._task, "pause") and all(result._task.args.get(unit) is None for unit in ("seconds", "minutes")):
+            self.pause(result)
+        else:
+            self.result(result, "changed" if result._result.get("changed") else "ok")
 
     def v2_runner_on_failed(self, result, ignore_errors=False):
         self.result(result, "ignored" if ignore_errors else "failed")

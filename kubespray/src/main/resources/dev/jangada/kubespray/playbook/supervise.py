@@ -15,11 +15,14 @@ PATIENCE = 8
 os.setsid()
 # A program that was started in the background of a script ignores interrupts, and so would the command.
 signal.signal(signal.SIGINT, signal.SIG_DFL)
-process = subprocess.Popen(sys.argv[1:], stdin=subprocess.DEVNULL)
+# The callback plugin waits on this pipe when a playbook pauses. Each line of standard input lets it continue once.
+answers, confirmations = os.pipe()
+process = subprocess.Popen(sys.argv[1:], stdin=subprocess.DEVNULL, pass_fds=[answers], env={**os.environ, "JANGADA_ANSWERS": str(answers)})
 
 
 def interrupt():
-    sys.stdin.buffer.read()
+    for _ in sys.stdin.buffer:
+        os.write(confirmations, b"y")
     # Typed passwords are in files beside this one until Ansible has read them, and who wrote them may be gone.
     for name in ("vault-password-file", "become-password-file"):
         with contextlib.suppress(OSError):

@@ -43,7 +43,7 @@ class PlaybookRunnerTest {
             "-----END EC PRIVATE KEY-----"], "cmd": "echo Planted-Secret-17"}
         $JANGADA_EVENTS{"event": "task", "name": "Join with abcdef.0123456789abcdef"}
         $JANGADA_EVENTS{"event": "ta[WARNING]: something else
-        $JANGADA_EVENTS{"event": "result", "host": "node1", "status": "failed", "message": "no: Planted-Secret-17"}
+        $JANGADA_EVENTS{"event": "result", "host": "node1", "status": "failed", "cause": {"msg": "no: Planted-Secret-17"}}
         END
         # More than a pipe holds.
         head -c 100000 /dev/zero | tr '\\0' x && echo && touch finished

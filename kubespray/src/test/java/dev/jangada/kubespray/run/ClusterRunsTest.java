@@ -62,6 +62,7 @@ class ClusterRunsTest {
                         hosts.length == 0 ? List.of("node1") : List.of(hosts),
                         List.of(Playbook.of("cluster.yml")),
                         List.of(),
+                        List.of(),
                         Map.of("cluster_name", "own")),
                 cluster,
                 new Toolchain(KubesprayReleases.of("2.31.0"), folder, "0", folder.resolve("no-python")),
