@@ -85,16 +85,15 @@ class KubeadmDisastersTest {
     @Test
     void aMemberThatCannotBeAskedIsNotReplaced() {
         SystemdHost host = cluster.host("node2");
-        var _ = host.shell(
-                "mv /etc/kubernetes/pki/etcd/healthcheck-client.key /root; echo x >/etc/kubernetes/pki/etcd/healthcheck-client.key");
+        var _ = host.shell("mv /etc/kubernetes/pki/etcd/server.key /root; echo x >/etc/kubernetes/pki/etcd/server.key");
         try {
             CliResult plan = recover("plan");
             assertThat(plan.code()).as(plan.out()).isEqualTo(5);
             assertThat(plan.out())
-                    .contains("! etcd is running on node2 but could not be queried", "healthcheck-client.key")
+                    .contains("! etcd is running on node2 but could not be queried", "server.key")
                     .doesNotContain("stop etcd");
         } finally {
-            var _ = host.shell("mv /root/healthcheck-client.key /etc/kubernetes/pki/etcd");
+            var _ = host.shell("mv /root/server.key /etc/kubernetes/pki/etcd");
         }
     }
 

@@ -30,6 +30,8 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
 
     private static final int MAX_LISTED_FILES = 3;
 
+    private static final int MIN_CRASH_LOOP_RESTARTS = 3;
+
     /** Checks that a host can take part, or is rightly left out. */
     void checkAccess(HostSurvey host) {
         boolean isGone = choices.gone().contains(host.name());
@@ -102,6 +104,8 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
     void checkControlPlane(HostSurvey host, boolean blocks) {
         host.runtime().staticPods().stream()
                 .filter(pod -> pod.isDown() && !pod.name().equals(StaticPod.ETCD))
+                // The others exit whenever they lose their leader election, and come back by themselves.
+                .filter(pod -> pod.name().equals(StaticPod.API_SERVER) || pod.restarts() >= MIN_CRASH_LOOP_RESTARTS)
                 .forEach(pod -> notes.add(
                         blocks,
                         pod.lastError().isPresent() ? PlanMessage.COMPONENT_EXITS : PlanMessage.COMPONENT_DOWN,
