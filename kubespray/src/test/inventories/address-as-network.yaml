@@ -4,6 +4,7 @@
 # expected: error address-not-network
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kube_service_addresses: 10.233.0.1/18

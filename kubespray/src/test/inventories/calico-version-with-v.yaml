@@ -3,6 +3,7 @@
 # expected: error version-with-v
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     calico_version: v3.29.4

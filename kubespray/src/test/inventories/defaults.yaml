@@ -4,6 +4,7 @@
 # expected: warning etcd-copies-without-limit
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
   hosts:
     node1: {ansible_host: 10.0.0.11, ip: 10.0.0.11, access_ip: 10.0.0.11, etcd_member_name: etcd1}
     node2: {ansible_host: 10.0.0.12, ip: 10.0.0.12, access_ip: 10.0.0.12, etcd_member_name: etcd2}

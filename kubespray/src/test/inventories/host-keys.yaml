@@ -3,6 +3,7 @@
 # expected: warning host-keys-not-checked
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     ansible_ssh_common_args: -o ControlMaster=auto -o StrictHostKeyChecking=no

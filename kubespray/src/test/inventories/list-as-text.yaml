@@ -3,6 +3,7 @@
 # expected: error not-a-list
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     supplementary_addresses_in_ssl_keys: api.example.org

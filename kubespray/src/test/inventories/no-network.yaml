@@ -4,6 +4,7 @@
 # expected: error not-a-network
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kube_pods_subnet: 10.233.64.0

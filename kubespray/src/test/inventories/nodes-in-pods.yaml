@@ -9,6 +9,7 @@
 # expected: error host-in-network on node6
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kube_pods_subnet: 10.0.0.0/8

@@ -3,6 +3,7 @@
 # expected: warning public-network
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kube_pods_subnet: 172.64.0.0/16

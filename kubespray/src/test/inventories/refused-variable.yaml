@@ -2,9 +2,9 @@
 # release: 2.31.0
 # kubespray: refuses
 # expected: error removed-static-pod-path
-# expected: warning removed-variable
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kubelet_static_pod_path: /etc/kubernetes/manifests

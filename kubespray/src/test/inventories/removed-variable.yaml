@@ -3,6 +3,7 @@
 # expected: warning removed-variable
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     ingress_nginx_enabled: true

@@ -4,6 +4,7 @@
 # expected: note not-checked
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
     kube_version: "{{ lookup('env', 'KUBE_VERSION') }}"

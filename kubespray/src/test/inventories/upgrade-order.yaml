@@ -8,6 +8,7 @@
 # expected: error missing-host on node3
 all:
   vars:
+    upstream_dns_servers: [10.0.0.1]
     auto_renew_certificates: true
     etcd_backup_retention_count: 5
   hosts:

@@ -59,7 +59,10 @@ final class FileChecks {
 
     private void file(Setting setting, int line, Path path) {
         if (!Files.exists(path)) {
-            mistakes.add(line, setting.key(), SettingsMessage.FILE_MISSING, path);
+            // Kubespray creates this kubeconfig during the install.
+            if (setting != Setting.CLUSTER_KUBECONFIG || !path.endsWith("artifacts/admin.conf")) {
+                mistakes.add(line, setting.key(), SettingsMessage.FILE_MISSING, path);
+            }
         } else if (Files.isDirectory(path) && !FILE_OR_FOLDER.contains(setting)) {
             mistakes.add(line, setting.key(), SettingsMessage.NOT_A_FILE, path);
         } else if (!Files.isReadable(path)) {

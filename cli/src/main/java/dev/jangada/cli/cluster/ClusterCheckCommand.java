@@ -41,6 +41,9 @@ final class ClusterCheckCommand implements Callable<Integer> {
     /** The finding that the hosts have a cluster already. */
     private static final String RUNNING = "running-node";
 
+    /** The findings after which nothing else can be tried on a host. */
+    private static final Set<String> NO_ACCESS = Set.of("unreachable-host", "no-root");
+
     private final Jangada jangada;
 
     @Mixin
@@ -58,6 +61,9 @@ final class ClusterCheckCommand implements Callable<Integer> {
     private boolean connect;
 
     @Mixin
+    private FindingOptions ignored;
+
+    @Mixin
     private HostKeyOption hostKeys;
 
     @Mixin
@@ -73,21 +79,27 @@ final class ClusterCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PlannedCluster cluster = inventory.cluster(jangada);
+        Passwords passwords = kubespray.passwords(jangada);
+        PlannedCluster cluster = inventory.cluster(jangada, passwords);
         Optional<PlannedCluster> installed = installedInventory == null && installedRelease == null
                 ? Optional.empty()
-                : Optional.of(inventory.installed(jangada, installedInventory, installedRelease));
-        var findings = new ArrayList<>(
+                : Optional.of(inventory.installed(jangada, installedInventory, installedRelease, passwords));
+        var found = new ArrayList<>(
                 ClusterCheck.of(cluster, jangada.globals().settings().networks(), installed));
-        Passwords passwords = kubespray.passwords(jangada);
         if (connect) {
-            findings.addAll(onHosts(cluster, passwords));
+            found.addAll(onHosts(cluster, passwords));
+            if (found.stream().map(Finding::id).noneMatch(NO_ACCESS::contains)) {
+                found.addAll(DownloadCheck.findings(
+                        jangada, cluster, inventory.place(jangada), kubespray, passwords, cluster.hosts()));
+            }
         }
         if (kubespray.isCheckoutNamed()) {
             Path place = inventory.place(jangada);
-            findings.addAll(OwnValidation.run(jangada, cluster, place, kubespray, passwords, connect));
+            found.addAll(OwnValidation.run(jangada, cluster, place, kubespray, passwords, connect));
         }
-        findings.sort(Comparator.comparing(Finding::severity));
+        List<Finding> findings = ignored.apply(found).stream()
+                .sorted(Comparator.comparing(Finding::severity))
+                .toList();
         if (output.isJson()) {
             json(cluster, findings);
         } else {
@@ -102,6 +114,7 @@ final class ClusterCheckCommand implements Callable<Integer> {
     private void next(List<Finding> findings) {
         var hostOptions = new ArrayList<>(hostKeys.arguments());
         hostOptions.addAll(kubespray.arguments());
+        hostOptions.addAll(ignored.arguments());
         if (findings.stream().map(Finding::id).anyMatch(OVERLAPS::contains)) {
             jangada.terminal()
                     .note(
@@ -143,6 +156,11 @@ final class ClusterCheckCommand implements Callable<Integer> {
                     .put("id", finding.id())
                     .put("severity", finding.severity().word());
             finding.host().ifPresent(host -> item.put("host", host));
+            finding.variable().ifPresent(variable -> item.put("variable", variable));
+            finding.file().ifPresent(file -> item.put("file", file.toString()));
+            if (finding.isIgnored()) {
+                item.put("ignored", true);
+            }
             item.put("text", finding.sentence(Locale.ENGLISH)).put("fix", finding.fix(Locale.ENGLISH));
         }
         JsonOutput.print(jangada.terminal(), json);

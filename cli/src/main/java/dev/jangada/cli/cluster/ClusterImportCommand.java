@@ -3,20 +3,22 @@ package dev.jangada.cli.cluster;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.hosts.inventory.KubesprayInventory;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
+import dev.jangada.kubespray.check.Finding;
+import dev.jangada.kubespray.plan.AnsibleOnPath;
 import dev.jangada.kubespray.plan.ClusterDirectory;
 import dev.jangada.kubespray.plan.ImportedInventory;
+import dev.jangada.kubespray.plan.PlanMessage;
+import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.release.KubesprayReleases;
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import dev.jangada.settings.table.Setting;
-import dev.jangada.sources.access.HostFinder;
-import dev.jangada.sources.access.HostOverrides;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,6 +38,12 @@ final class ClusterImportCommand implements Runnable {
     @Nullable
     private String release;
 
+    @Mixin
+    private VaultOptions vaultOptions;
+
+    @Mixin
+    private FindingOptions ignored;
+
     @SuppressWarnings("NullAway.Init") // picocli fills the fields in
     ClusterImportCommand(Jangada jangada) {
         this.jangada = jangada;
@@ -49,19 +57,28 @@ final class ClusterImportCommand implements Runnable {
             settings.put(
                     Setting.KUBESPRAY_RELEASE, KubesprayReleases.of(release).toString());
         }
-        KubesprayInventory read = new HostFinder(
-                        jangada.globals().user(), new HostOverrides(Optional.of(file), Map.of()))
-                .inventory()
-                .orElseThrow(() -> new Problem(ExitCode.USAGE, ClusterMessage.NO_INVENTORY));
-        var imported = new ImportedInventory(read, file);
+        Passwords passwords = vaultOptions.passwords(terminal);
+        AnsibleVault vault = VaultPassword.of(passwords);
+        KubesprayInventory original = InventoryOptions.read(jangada, file, vault);
+        var imported = new ImportedInventory(original, vault);
+        Optional<List<Finding>> differences = KubesprayOptions.toolchains(jangada)
+                .installedPython()
+                .or(() -> AnsibleOnPath.python(jangada.globals().user().environment()))
+                .flatMap(python -> imported.compareWithAnsible(python, file, passwords));
+        differences.ifPresent(findings -> FindingsText.refuseToWrite(terminal, ignored.apply(findings)));
         ClusterDirectory.create(directory, terminal.locale(), settings, imported.files(terminal.locale()));
         if (!jangada.globals().quiet()) {
-            terminal.note(ClusterMessage.IMPORT_DONE, directory.resolve(ClusterDirectory.INVENTORY));
+            terminal.note(
+                    imported.changes().isEmpty() ? PlanMessage.IMPORTED_UNCHANGED : PlanMessage.IMPORTED,
+                    directory.resolve(ClusterDirectory.INVENTORY));
         }
         imported.changes()
                 .forEach(change -> terminal.out().println("  " + Terminal.printable(change.in(terminal.locale()))));
         terminal.out().flush();
         if (!jangada.globals().quiet()) {
+            if (differences.filter(findings -> !findings.isEmpty()).isEmpty()) {
+                terminal.note(differences.isPresent() ? PlanMessage.ANSIBLE_AGREES : PlanMessage.ANSIBLE_NOT_ASKED);
+            }
             terminal.note(ClusterMessage.NEXT, NextCommand.check(directory));
         }
     }

@@ -1,6 +1,7 @@
 package dev.jangada.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ListItemConverter;
 import dev.jangada.cli.terminal.Terminal;
@@ -17,7 +18,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.NetworkSettings;
 import dev.jangada.settings.table.Setting;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -81,6 +82,9 @@ final class ClusterInitCommand implements Runnable {
     @Nullable
     private Path answersFile;
 
+    @Mixin
+    private FindingOptions ignored;
+
     @SuppressWarnings("NullAway.Init") // picocli fills the fields in
     ClusterInitCommand(Jangada jangada) {
         this.jangada = jangada;
@@ -105,10 +109,9 @@ final class ClusterInitCommand implements Runnable {
                     String.join(", ", cluster.networks().reserved()));
         }
         answers.plannedNodes().ifPresent(count -> settings.put(Setting.NETWORKS_PLANNED_NODES, String.valueOf(count)));
-        var files = new LinkedHashMap<String, byte[]>();
-        files.put(ClusterDirectory.INVENTORY, cluster.inventory(locale).getBytes(StandardCharsets.UTF_8));
-        files.put("inventory/group_vars/all.yml", cluster.groupVariables(locale).getBytes(StandardCharsets.UTF_8));
-        ClusterDirectory.create(directory, locale, settings, files);
+        cluster.kubeconfig().ifPresent(path -> settings.put(Setting.CLUSTER_KUBECONFIG, path));
+        FindingsText.refuseToWrite(jangada.terminal(), ignored.apply(cluster.check()));
+        ClusterDirectory.create(directory, locale, settings, cluster.files(locale));
         if (!jangada.globals().quiet()) {
             jangada.terminal()
                     .note(
@@ -141,7 +144,9 @@ final class ClusterInitCommand implements Runnable {
             if (parts.length < 2 || !parts[0].matches("[A-Za-z_]\\w*")) {
                 throw new Problem(ExitCode.USAGE, ClusterMessage.NO_VALUE, parts[0]);
             }
-            values.put(parts[0], KubeYaml.read(parts[1]));
+            JsonNode value = KubeYaml.read(parts[1]);
+            // As a number, the version 1.30 would become 1.3.
+            values.put(parts[0], value.isFloatingPointNumber() ? TextNode.valueOf(parts[1].strip()) : value);
         }
         var options = new Answers(
                 Optional.empty(),

@@ -11,6 +11,7 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kubespray.check.CheckMessage;
 import dev.jangada.kubespray.cluster.ClusterNetwork;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
@@ -50,6 +51,9 @@ final class ClusterShowCommand implements Runnable {
     private Path networkPlan;
 
     @Mixin
+    private VaultOptions vault;
+
+    @Mixin
     private OutputOption output;
 
     @SuppressWarnings("NullAway.Init") // picocli fills the fields in
@@ -59,13 +63,14 @@ final class ClusterShowCommand implements Runnable {
 
     @Override
     public void run() {
-        PlannedCluster cluster = inventory.cluster(jangada);
         Terminal terminal = jangada.terminal();
+        PlannedCluster cluster = inventory.cluster(jangada, vault.passwords(terminal));
         if (output.isJson()) {
             json(cluster);
         } else {
             text(cluster);
         }
+        cluster.unreadFiles().forEach(file -> terminal.note(CheckMessage.VALUES_UNKNOWN, FindingsText.shortened(file)));
         if (picture != null) {
             write(picture, TopologyPicture.of(cluster, terminal.locale()));
         }
@@ -105,6 +110,12 @@ final class ClusterShowCommand implements Runnable {
                             .map(nodes -> terminal.text(ClusterMessage.NETWORK_ROOM, range, nodes))
                             .orElse(range));
         }
+        if (values.isUnknown("kube_pods_subnet")) {
+            facts.add(ClusterMessage.PODS, "?");
+        }
+        if (values.isUnknown("kube_service_addresses")) {
+            facts.add(ClusterMessage.SERVICES, "?");
+        }
         facts.print();
         terminal.out().println();
         var table = new TextTable(4);
@@ -118,7 +129,7 @@ final class ClusterShowCommand implements Runnable {
                     host,
                     text(cluster.address(host)),
                     String.join(", ", roles(cluster, host)),
-                    cluster.memberName(host).orElse("")));
+                    cluster.hosts(HostRole.ETCD).contains(host) ? text(cluster.memberName(host)) : ""));
         }
         table.lines().forEach(line -> terminal.out().println(Terminal.printable(line)));
     }
@@ -142,6 +153,8 @@ final class ClusterShowCommand implements Runnable {
         values.kubernetes().ifPresent(version -> json.put("kubernetes", version.toString()));
         values.etcd().ifPresent(version -> json.put("etcd", version.toString()));
         values.text("kube_network_plugin").ifPresent(plugin -> json.put("networkPlugin", plugin));
+        cluster.unreadFiles()
+                .forEach(file -> json.withArrayProperty("unreadFiles").add(file.toString()));
         ArrayNode networks = json.putArray("networks");
         for (ClusterNetwork network : ClusterNetwork.of(cluster)) {
             ObjectNode item = networks.addObject()
@@ -153,7 +166,7 @@ final class ClusterShowCommand implements Runnable {
         for (String host : cluster.hosts()) {
             ObjectNode item = hosts.addObject().put("name", host);
             cluster.address(host).ifPresent(address -> item.put("address", address.toString()));
-            roles(cluster, host).forEach(item.withArrayProperty("roles")::add);
+            roles(cluster, host).forEach(item.putArray("roles")::add);
             cluster.memberName(host).ifPresent(member -> item.put("etcdMember", member));
         }
         try {

@@ -2,13 +2,19 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.kubespray.check.CheckMessage;
 import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.cluster.PlannedCluster;
+import dev.jangada.kubespray.plan.PlanMessage;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Prints findings: severity and sentence, and what to do in the next line. */
+/** Prints findings: severity and sentence, what to do in the next line, and then host, file and ID. */
 final class FindingsText {
 
     private FindingsText() {}
@@ -27,6 +33,34 @@ final class FindingsText {
                             cluster.release()));
             return;
         }
+        list(terminal, findings);
+        long errors = errors(findings);
+        terminal.out()
+                .println("\n"
+                        + terminal.text(ClusterMessage.CHECK_FOUND, errors, findings.size() - errors, cluster.release())
+                        + (errors > 0 ? " " + terminal.text(ClusterMessage.CHECK_REFUSED) : ""));
+        howToIgnore(terminal, findings);
+    }
+
+    /**
+     * Prints the errors of an inventory that is about to be written.
+     *
+     * @throws Problem if there are any
+     */
+    static void refuseToWrite(Terminal terminal, List<Finding> findings) {
+        list(
+                terminal,
+                findings.stream()
+                        .filter(finding -> finding.severity() == Severity.ERROR || finding.isIgnored())
+                        .toList());
+        howToIgnore(terminal, findings);
+        terminal.out().flush();
+        if (errors(findings) > 0) {
+            throw new Problem(ExitCode.REFUSED, PlanMessage.NOT_WRITTEN);
+        }
+    }
+
+    private static void list(Terminal terminal, List<Finding> findings) {
         int width = Arrays.stream(Severity.values())
                 .mapToInt(severity -> word(terminal, severity).length())
                 .max()
@@ -39,12 +73,40 @@ final class FindingsText {
                             + padding
                             + Terminal.printable(finding.sentence(terminal.locale())));
             terminal.out().println(" ".repeat(width + 2) + Terminal.printable(finding.fix(terminal.locale())));
+            List<String> details = details(terminal, finding);
+            if (!details.isEmpty()) {
+                terminal.out()
+                        .println(" ".repeat(width + 2) + Terminal.printable("(" + String.join(", ", details) + ")"));
+            }
         }
-        long errors = errors(findings);
-        terminal.out()
-                .println("\n"
-                        + terminal.text(ClusterMessage.CHECK_FOUND, errors, findings.size() - errors, cluster.release())
-                        + (errors > 0 ? " " + terminal.text(ClusterMessage.CHECK_REFUSED) : ""));
+    }
+
+    private static void howToIgnore(Terminal terminal, List<Finding> findings) {
+        findings.stream()
+                .filter(finding -> finding.severity() == Severity.ERROR)
+                .findFirst()
+                .ifPresent(error -> terminal.out()
+                        .println(Terminal.printable(terminal.text(CheckMessage.HOW_TO_IGNORE, error.selector()))));
+    }
+
+    private static List<String> details(Terminal terminal, Finding finding) {
+        var details = new ArrayList<String>();
+        finding.host()
+                .filter(host -> !List.of(finding.sentence(terminal.locale()).split("[\\s,:;()\"]+|\\.(?= |$)", -1))
+                        .contains(host))
+                .ifPresent(host -> details.add(terminal.text(CheckMessage.AT_HOST, host)));
+        finding.file().ifPresent(file -> details.add(terminal.text(CheckMessage.AT_FILE, shortened(file))));
+        if (finding.isIgnored() || finding.severity() == Severity.ERROR) {
+            details.add(terminal.text(
+                    finding.isIgnored() ? CheckMessage.AT_IGNORED : CheckMessage.AT_ID, finding.selector()));
+        }
+        return details;
+    }
+
+    /** A path relative to the working directory, if it is below it. */
+    static Path shortened(Path file) {
+        Path workingDirectory = Path.of("").toAbsolutePath();
+        return file.startsWith(workingDirectory) ? workingDirectory.relativize(file) : file;
     }
 
     /** How many findings say that an install would fail or do harm. */

@@ -2,7 +2,9 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.access.HostKeyOption;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.hosts.inventory.HostValue;
 import dev.jangada.hosts.inventory.KubesprayInventory;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.release.KubesprayRelease;
@@ -30,13 +32,21 @@ final class InventoryOptions {
     @Nullable
     private String release;
 
+    @Nullable
+    private AnsibleVault vault;
+
     /**
      * The cluster that the inventory describes.
      *
      * @throws Problem if neither the command line nor the settings name an inventory, or it cannot be read
      */
     PlannedCluster cluster(Jangada jangada) {
-        return new PlannedCluster(read(jangada, inventory), release(jangada));
+        return cluster(jangada, Passwords.NONE);
+    }
+
+    /** The same, with the encrypted files and values decrypted if there is a vault password. */
+    PlannedCluster cluster(Jangada jangada, Passwords passwords) {
+        return new PlannedCluster(read(jangada, inventory, vault(passwords)), release(jangada));
     }
 
     /**
@@ -48,7 +58,8 @@ final class InventoryOptions {
     HostFinder hosts(Jangada jangada, HostKeyOption hostKeys, Passwords passwords) {
         return new HostFinder(
                 jangada.globals().user(),
-                new HostOverrides(Optional.ofNullable(inventory), hostKeys.fingerprints(), passwords.sudo()));
+                new HostOverrides(
+                        Optional.ofNullable(inventory), hostKeys.fingerprints(), passwords.sudo(), vault(passwords)));
     }
 
     /**
@@ -82,9 +93,10 @@ final class InventoryOptions {
     }
 
     /** The cluster as it is running, from another inventory or release; what is missing is the same. */
-    PlannedCluster installed(Jangada jangada, @Nullable Path otherInventory, @Nullable String otherRelease) {
+    PlannedCluster installed(
+            Jangada jangada, @Nullable Path otherInventory, @Nullable String otherRelease, Passwords passwords) {
         return new PlannedCluster(
-                read(jangada, otherInventory == null ? inventory : otherInventory),
+                read(jangada, otherInventory == null ? inventory : otherInventory, vault(passwords)),
                 otherRelease == null ? release(jangada) : KubesprayReleases.of(otherRelease));
     }
 
@@ -95,8 +107,19 @@ final class InventoryOptions {
                 .orElseGet(KubesprayReleases::newest);
     }
 
-    private static KubesprayInventory read(Jangada jangada, @Nullable Path place) {
-        return new HostFinder(jangada.globals().user(), new HostOverrides(Optional.ofNullable(place), Map.of()))
+    /** One vault for the whole command, so that a password program runs once. */
+    private AnsibleVault vault(Passwords passwords) {
+        if (vault == null || vault == AnsibleVault.LOCKED) {
+            vault = VaultPassword.of(passwords);
+        }
+        return vault;
+    }
+
+    /** Reads an inventory; that of the settings if no place is given. */
+    static KubesprayInventory read(Jangada jangada, @Nullable Path place, AnsibleVault vault) {
+        return new HostFinder(
+                        jangada.globals().user(),
+                        new HostOverrides(Optional.ofNullable(place), Map.of(), HostValue.NONE, vault))
                 .inventory()
                 .orElseThrow(() -> new Problem(ExitCode.USAGE, ClusterMessage.NO_INVENTORY));
     }

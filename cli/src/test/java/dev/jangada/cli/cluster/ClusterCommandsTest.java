@@ -35,6 +35,7 @@ class ClusterCommandsTest {
                 "cluster", "init", cluster.toString(), "--hosts", "10.0.0.[11:16]", "--reserved", "10.233.0.0/16");
         assertThat(made.code()).as(made.err()).isZero();
         assertThat(made.err()).contains("6 hosts", "jangada cluster check --config " + settings);
+        assertThat(Path.of(settings)).content().contains("\n  kubeconfig: inventory/artifacts/admin.conf\n");
         assertThat(jangada("config", "check", settings).code()).isZero();
 
         CliResult checked = jangada("cluster", "check", "--config", settings);
@@ -123,6 +124,7 @@ class ClusterCommandsTest {
                 "init DIR --hosts 10.0.0.11 --reserved office|is not a network",
                 "init DIR --hosts 10.0.0.11 --set helm_enabled|NAME=VALUE",
                 "init DIR --hosts 10.0.0.11 --user -l|is not a name",
+                "init DIR --hosts 10.0.0.[11:17] --topology external-etcd --set etcd_deployment_type=kubeadm|cannot be combined",
                 "check --inventory DIR/missing|missing",
                 "show|No inventory",
             })
@@ -210,7 +212,7 @@ class ClusterCommandsTest {
         Path cluster = folder.resolve("imported");
         CliResult ran = jangada("cluster", "import", old.toString(), cluster.toString());
         assertThat(ran.code()).as(ran.err()).isZero();
-        assertThat(ran.out()).contains("kube-master is called kube_control_plane", "ansible_sudo_pass");
+        assertThat(ran.out()).contains("kube-master to kube_control_plane", "ansible_sudo_pass");
         assertThat(cluster.resolve("inventory/hosts.yaml"))
                 .content()
                 .contains("ansible_become_password: Planted-Secret-23", "etcd_member_name: etcd1");
@@ -220,5 +222,75 @@ class ClusterCommandsTest {
         CliResult shown = jangada("cluster", "show", "--config", settings, "-o", "json");
         assertThat(ran.out() + ran.err() + checked.out() + checked.err() + shown.out() + shown.err())
                 .doesNotContain("Planted-Secret-23");
+    }
+
+    @Test
+    void initWritesNothingThatCheckWouldRefuse() {
+        Path cluster = folder.resolve("refused");
+        String command = "cluster init " + cluster + " --hosts 10.0.0.11 --set kube_version=1.30";
+        CliResult refused = jangada(command.split(" "));
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.out())
+                .contains("cannot install Kubernetes 1.30.", "--ignore-finding unsupported-kubernetes:kube_version");
+        assertThat(cluster).doesNotExist();
+        assertThat(jangada((command + " --ignore-finding unsupported-kubernetes:kube_version").split(" "))
+                        .code())
+                .isZero();
+        assertThat(cluster.resolve("inventory/group_vars/all.yml")).content().contains("kube_version: '1.30'");
+    }
+
+    @Test
+    void anErrorNamesHostAndFileAndCanBeIgnored() throws IOException {
+        Path inventory = Files.writeString(
+                folder.resolve("hosts.yaml"),
+                Files.readString(Path.of(inventory("right-ha.yaml"))).replace(" ip: 10.0.0.15", " ip: x.x.x.x"));
+        String command = "cluster check --inventory " + inventory;
+        assertThat(jangada(command.split(" ")).out())
+                .contains("(host: node5, file: " + inventory + ", ID: not-an-address:ip)");
+        assertThat(jangada((command + " --ignore-finding not-an-address:node4").split(" "))
+                        .code())
+                .isEqualTo(5);
+        CliResult ignored = jangada((command + " --ignore-finding not-an-address:node5").split(" "));
+        assertThat(ignored.code()).isZero();
+        assertThat(ignored.out()).contains("ignored error: not-an-address:ip");
+    }
+
+    /** The file was encrypted by ansible-vault. It has Flannel, a Pod network that contains the hosts, and a sudo password. */
+    @Test
+    void anEncryptedFileIsReadWithItsPasswordAndNamedWithout() throws IOException {
+        Path inventory = Files.copy(Path.of(inventory("right-ha.yaml")), folder.resolve("hosts.yaml"));
+        Files.writeString(Files.createDirectory(folder.resolve("group_vars")).resolve("k8s_cluster.yml"), """
+            $ANSIBLE_VAULT;1.1;AES256
+            65633439303039383630613432376264666234393065373863376336393338313364623565333839
+            6334353662653166643166643836616136643062623530610a613561366236663462353333396664
+            39313662666661373464636636333761316466303664333933633661333430303765303866623635
+            3936336330363330390a383664643761303231313565616132306666353833663534613662336137
+            35303539643763623865373566333639386166396331363633653336303165343631616164393063
+            30373263363538636630386562313364656433643231313630326261333132306630623462326131
+            63346261616564336435343130373837386333313538303935633462346561326535383739623365
+            34613664363931656366393165323635666264393364386333393062366334656336343236373031
+            39363534633236306337633631663830313835343133633038323634306561373031
+            """);
+        String show = "cluster show --inventory " + inventory;
+        CliResult locked = jangada(show.split(" "));
+        assertThat(locked.out()).doesNotContain("calico", "10.233.");
+        assertThat(locked.err()).contains("k8s_cluster.yml is encrypted");
+
+        Path password = Files.writeString(folder.resolve("password"), "vault-password\n");
+        Path program = Files.writeString(folder.resolve("password.sh"), "#!/bin/sh\necho vault-password\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        assertThat(jangada((show + " --vault-password-file " + program).split(" "))
+                        .out())
+                .contains("flannel");
+        CliResult checked = jangada(
+                "cluster", "check", "--inventory", inventory.toString(), "--vault-password-file", password.toString());
+        assertThat(checked.out())
+                .contains("host-in-network")
+                .doesNotContain("encrypted", "clear text", "Planted-Secret-29");
+
+        Files.writeString(password, "wrong");
+        CliResult wrong = jangada((show + " --vault-password-file " + password).split(" "));
+        assertThat(wrong.code()).isEqualTo(2);
+        assertThat(wrong.err()).contains("the vault password is wrong");
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.hosts.inventory;
 
 import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.hosts.inventory.ansible.HostVariables;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The inventory from which Kubespray installed a cluster. Its order has a meaning: the first host of a role is the one
@@ -25,9 +29,28 @@ import java.util.stream.Collectors;
 public final class KubesprayInventory {
 
     /** The host through which Kubespray reaches the others, if there is one. */
-    private static final String BASTION = "bastion";
+    public static final String BASTION = "bastion";
+
+    /** The groups that Kubespray fills at run time, each with the groups whose hosts it gets. Source: roles/dynamic_groups. */
+    private static final Map<String, List<String>> RUNTIME_GROUPS = Map.of(
+            "kube_control_plane", List.of("kube-master", "kube_master"),
+            "kube_node", List.of("kube-node"),
+            "calico_rr", List.of("calico-rr"),
+            "no_floating", List.of("no-floating"),
+            "k8s_cluster",
+                    List.of(
+                            "kube_control_plane",
+                            "kube-master",
+                            "kube_master",
+                            "kube_node",
+                            "kube-node",
+                            "calico_rr",
+                            "calico-rr",
+                            "k8s-cluster"));
 
     private final AnsibleInventory ansible;
+    private final Map<String, Set<String>> runtimeGroupsByHost = new HashMap<>();
+    private final boolean hasKubeadmEtcd;
     private final Path home;
     private final Map<HostRole, List<String>> roles = new EnumMap<>(HostRole.class);
     private final List<String> names;
@@ -44,10 +67,40 @@ public final class KubesprayInventory {
             });
             roles.put(role, List.copyOf(names));
         }
-        // With etcd_deployment_type kubeadm, etcd runs beside the API server, and its group can be empty.
-        roles.computeIfPresent(HostRole.ETCD, (_, hosts) -> hosts.isEmpty() ? names(HostRole.CONTROL_PLANE) : hosts);
+        Map<String, List<String>> groups = ansible.groups();
+        // Kubespray joins every host of k8s_cluster to the cluster, also one that is in no other group.
+        var workers = new LinkedHashSet<>(names(HostRole.WORKER));
+        Stream.of("k8s_cluster", "k8s-cluster")
+                .flatMap(group -> groups.getOrDefault(group, List.of()).stream())
+                .filter(host -> !names(HostRole.CONTROL_PLANE).contains(host))
+                .forEach(workers::add);
+        roles.put(HostRole.WORKER, List.copyOf(workers));
+        RUNTIME_GROUPS.forEach((group, sources) -> sources.stream()
+                .flatMap(source -> groups.getOrDefault(source, List.of()).stream())
+                .forEach(host -> runtimeGroupsByHost
+                        .computeIfAbsent(host, _ -> new HashSet<>())
+                        .add(group)));
+        // Kubespray prepares and resets the hosts of the group etcd even if kubeadm runs etcd elsewhere.
         Set<String> cluster = roles.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         names = ansible.hosts().stream().filter(cluster::contains).toList();
+        hasKubeadmEtcd = names(HostRole.CONTROL_PLANE).stream().limit(1).anyMatch(this::usesKubeadmEtcd);
+        if (hasKubeadmEtcd || names(HostRole.ETCD).isEmpty()) {
+            roles.put(HostRole.ETCD, names(HostRole.CONTROL_PLANE));
+        }
+    }
+
+    private boolean usesKubeadmEtcd(String host) {
+        HostVariables variables = variables(host);
+        try {
+            return variables
+                            .text("etcd_deployment_type")
+                            .filter("kubeadm"::equals)
+                            .isPresent()
+                    || variables.truth("etcd_kubeadm_enabled").orElse(false);
+        } catch (Problem onlyAnsibleKnows) {
+            // The group etcd is then the only evidence; cluster check reports the unknown value.
+            return false;
+        }
     }
 
     /**
@@ -61,7 +114,13 @@ public final class KubesprayInventory {
      * @throws Problem if it cannot be read, has a mistake, or has no hosts of a cluster
      */
     public static KubesprayInventory read(Path place, Path home, TrustedWriters writers, Consumer<Problem> warnings) {
-        var inventory = new KubesprayInventory(AnsibleInventory.read(place, writers, warnings), home);
+        return read(place, home, writers, AnsibleVault.LOCKED, warnings);
+    }
+
+    /** Reads an inventory, and decrypts what is encrypted with the password of a vault. */
+    public static KubesprayInventory read(
+            Path place, Path home, TrustedWriters writers, AnsibleVault vault, Consumer<Problem> warnings) {
+        var inventory = new KubesprayInventory(AnsibleInventory.read(place, writers, vault, warnings), home);
         if (inventory.names().isEmpty()) {
             throw new Problem(ExitCode.USAGE, InventoryMessage.NO_ROLES, place);
         }
@@ -71,6 +130,22 @@ public final class KubesprayInventory {
     /** Everything in the inventory, also what is not part of the cluster. */
     public AnsibleInventory ansible() {
         return ansible;
+    }
+
+    /** The variables that Kubespray's roles see on a host, including those of the groups that it creates at run time. */
+    public HostVariables variables(String host) {
+        return ansible.variables(host, runtimeGroupsByHost.getOrDefault(host, Set.of()));
+    }
+
+    /** The files in {@code group_vars} and {@code host_vars} that a run of Kubespray does not read, relative to the inventory. */
+    public List<String> unusedFiles() {
+        return ansible.unusedFiles(
+                runtimeGroupsByHost.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    }
+
+    /** Whether kubeadm runs etcd as static Pods. The members are then the control plane nodes, whatever the group {@code etcd} lists. */
+    public boolean hasKubeadmEtcd() {
+        return hasKubeadmEtcd;
     }
 
     /** The names of the cluster's hosts, in the order of the inventory. */
@@ -128,7 +203,7 @@ public final class KubesprayInventory {
     }
 
     private Host read(String name) {
-        HostVariables variables = ansible.variables(name);
+        HostVariables variables = variables(name);
         var connection = new ConnectionVariables(variables, home);
         int member = names(HostRole.ETCD).indexOf(name) + 1;
         return new Host(

@@ -25,9 +25,12 @@ public final class ClusterCheck {
             PlannedCluster cluster, NetworkSettings networks, Optional<PlannedCluster> installed) {
         var findings = new ArrayList<Finding>();
         files(cluster, findings);
+        cluster.unreadFiles().forEach(file -> findings.add(Finding.of(Severity.WARNING, Rule.ENCRYPTED_FILE, file)));
         findings.addAll(GroupRules.check(cluster));
         findings.addAll(HostRules.check(cluster));
+        findings.addAll(NameRules.check(cluster));
         findings.addAll(VariableRules.check(cluster));
+        findings.addAll(VersionRules.check(cluster));
         findings.addAll(Requirement.check(cluster));
         findings.addAll(NetworkRules.check(cluster, networks));
         installed.ifPresent(before -> findings.addAll(UpgradeRules.check(before, cluster)));
@@ -65,5 +68,9 @@ public final class ClusterCheck {
     /** Files that Ansible reads in another way than this program: it could miss hosts. */
     private static void files(PlannedCluster cluster, List<Finding> findings) {
         cluster.misreadFiles().forEach(file -> findings.add(Finding.of(Severity.ERROR, Rule.MISREAD_FILE, file)));
+        cluster.inventory()
+                .ansible()
+                .unparsableFiles()
+                .forEach(file -> findings.add(Finding.of(Severity.ERROR, Rule.UNPARSABLE_FILE, file)));
     }
 }

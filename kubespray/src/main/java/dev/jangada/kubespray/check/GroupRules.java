@@ -4,10 +4,16 @@ import static dev.jangada.kubespray.check.Severity.ERROR;
 import static dev.jangada.kubespray.check.Severity.WARNING;
 
 import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.hosts.inventory.KubesprayInventory;
+import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
+import dev.jangada.kube.model.SpellingSuggestion;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Groups of the inventory: which there must be, and how many hosts they have. */
 final class GroupRules {
@@ -15,6 +21,9 @@ final class GroupRules {
     private static final String NODES = "k8s_cluster";
     private static final List<String> OLD_NAMES =
             List.of("kube-master", "kube_master", "kube-node", "calico-rr", "k8s-cluster");
+
+    private static final List<String> ROLE_GROUPS =
+            List.of("kube_control_plane", "kube_node", "etcd", "calico_rr", NODES);
 
     /** From this release on, Kubespray makes its groups itself, and does not map the old name of k8s_cluster. */
     private static final int DYNAMIC_GROUPS = 27;
@@ -43,6 +52,7 @@ final class GroupRules {
             findings.add(Finding.of(cluster.release().isSince(WORKERS_OPTIONAL) ? WARNING : ERROR, Rule.NO_WORKERS));
         }
         etcd(cluster, findings);
+        hostsWithoutRole(cluster, findings);
         return findings;
     }
 
@@ -62,11 +72,11 @@ final class GroupRules {
                     String.join(", ", old)));
         }
         if (groups.containsKey(NODES)) {
-            List<String> nodes = cluster.nodes();
-            cluster.hosts().stream()
-                    .filter(host -> cluster.hosts(HostRole.CONTROL_PLANE).contains(host) || cluster.runsPods(host))
-                    .filter(host -> !nodes.contains(host))
-                    .forEach(host -> findings.add(Finding.on(host, ERROR, Rule.OUTSIDE_K8S_CLUSTER, host)));
+            List<String> declared = groups.getOrDefault(NODES, List.of());
+            cluster.nodes().stream()
+                    .filter(host -> !declared.contains(host))
+                    .forEach(host -> findings.add(
+                            Finding.on(host, isDynamic ? WARNING : ERROR, Rule.OUTSIDE_K8S_CLUSTER, host)));
         } else if (old.isEmpty()) {
             findings.add(
                     isDynamic
@@ -75,28 +85,57 @@ final class GroupRules {
         }
     }
 
+    /** Hosts that Kubespray leaves alone, most likely because of a typing error in the name of their group. */
+    private static void hostsWithoutRole(PlannedCluster cluster, List<Finding> findings) {
+        AnsibleInventory ansible = cluster.inventory().ansible();
+        var idle = new LinkedHashSet<>(ansible.hosts());
+        cluster.hosts().forEach(idle::remove);
+        idle.remove(KubesprayInventory.BASTION);
+        cluster.groups().forEach((group, hosts) -> {
+            List<String> missed = hosts.stream().filter(idle::contains).toList();
+            if (!missed.isEmpty()) {
+                SpellingSuggestion.of(group.toLowerCase(Locale.ROOT), ROLE_GROUPS.stream())
+                        .ifPresent(meant -> {
+                            findings.add(
+                                    Finding.of(WARNING, Rule.MISSPELLED_GROUP, group, meant, HostRules.some(missed))
+                                            .in(ansible.fileOf(missed.getFirst())));
+                            missed.forEach(idle::remove);
+                        });
+            }
+        });
+        if (!idle.isEmpty()) {
+            findings.add(Finding.of(WARNING, Rule.HOST_WITHOUT_ROLE, HostRules.some(List.copyOf(idle)))
+                    .in(ansible.fileOf(idle.getFirst())));
+        }
+    }
+
     private static void etcd(PlannedCluster cluster, List<Finding> findings) {
-        List<String> members = cluster.groups().getOrDefault("etcd", List.of());
-        boolean isPartOfKubernetes = cluster.values()
-                .text("etcd_deployment_type")
-                .filter("kubeadm"::equals)
-                .isPresent();
-        if (members.isEmpty()) {
-            if (!isPartOfKubernetes) {
+        List<String> group = cluster.groups().getOrDefault("etcd", List.of());
+        List<String> members = cluster.hosts(HostRole.ETCD);
+        Severity refused = Severity.ofAssertion(cluster.values());
+        if (group.isEmpty()) {
+            if (!cluster.inventory().hasKubeadmEtcd() && !cluster.values().isUnknown("etcd_deployment_type")) {
                 findings.add(Finding.of(ERROR, Rule.NO_ETCD));
                 return;
             }
             if (cluster.groups().containsKey("etcd") && cluster.release().isSince(COUNTS_EMPTY_GROUP)) {
-                findings.add(Finding.of(ERROR, Rule.EMPTY_ETCD_GROUP));
+                findings.add(Finding.of(refused, Rule.EMPTY_ETCD_GROUP));
                 return;
             }
-            members = cluster.hosts(HostRole.CONTROL_PLANE);
+        } else if (!Set.copyOf(group).equals(Set.copyOf(members))) {
+            findings.add(Finding.of(WARNING, Rule.ETCD_GROUP_NOT_USED, HostRules.some(members), HostRules.some(group)));
         }
-        if (members.size() % 2 == 0 && !members.isEmpty()) {
-            findings.add(Finding.of(ERROR, Rule.EVEN_ETCD, members.size()));
+        // Kubespray counts the hosts of the group, also if kubeadm runs etcd elsewhere.
+        int counted = group.isEmpty() ? members.size() : group.size();
+        if (counted % 2 == 0 && counted > 0) {
+            findings.add(Finding.of(refused, Rule.EVEN_ETCD, counted));
+        } else if (members.size() % 2 == 0 && !members.isEmpty()) {
+            findings.add(Finding.of(WARNING, Rule.EVEN_KUBEADM_ETCD, members.size()));
         } else if (members.size() > MOST_MEMBERS) {
             findings.add(Finding.of(WARNING, Rule.MANY_ETCD, members.size()));
-        } else if (members.size() == 1 && cluster.hosts().size() >= FEW_HOSTS) {
+        } else if (members.size() == 1
+                && cluster.hosts().size() >= FEW_HOSTS
+                && !cluster.inventory().hasKubeadmEtcd()) {
             findings.add(Finding.of(WARNING, Rule.SINGLE_ETCD));
         }
     }

@@ -5,6 +5,7 @@ import static dev.jangada.kubespray.check.Severity.WARNING;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.hosts.inventory.ansible.HostVariables;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
@@ -48,7 +49,8 @@ final class HostRules {
         var findings = new ArrayList<Finding>();
         cluster.hosts().stream()
                 .filter(host -> !NAME.matcher(host).matches())
-                .forEach(host -> findings.add(Finding.on(host, ERROR, Rule.BAD_HOST_NAME, host)));
+                .forEach(host -> findings.add(Finding.on(host, ERROR, Rule.BAD_HOST_NAME, host)
+                        .in(cluster.inventory().ansible().fileOf(host))));
         cluster.hosts().stream()
                 .filter(cluster.groups()::containsKey)
                 .forEach(host -> findings.add(Finding.on(host, ERROR, Rule.HOST_NAMED_LIKE_GROUP, host)));
@@ -58,7 +60,7 @@ final class HostRules {
         }
         sshAddresses(cluster, findings);
         members(cluster, findings);
-        all(cluster.hosts(), host -> cluster.values(host).written("ip").isEmpty(), Rule.NO_IP, findings);
+        all(cluster.hosts(), host -> isUnset(cluster.values(host), "ip"), Rule.NO_IP, findings);
         all(cluster.hosts(), host -> hasPassword(cluster.values(host)), Rule.PASSWORD_IN_CLEAR, findings);
         all(cluster.hosts(), host -> ignoresHostKey(cluster.values(host)), Rule.HOST_KEYS_NOT_CHECKED, findings);
         return findings;
@@ -86,12 +88,14 @@ final class HostRules {
             cluster.values(host).text(variable).ifPresent(text -> {
                 var address = AddressRange.address(text);
                 if (address.isEmpty()) {
-                    findings.add(Finding.on(host, ERROR, Rule.NOT_AN_ADDRESS, variable, text));
+                    findings.add(Finding.on(host, ERROR, Rule.NOT_AN_ADDRESS, variable, text)
+                            .about(variable, cluster.values(host)));
                     return;
                 }
                 String other = known.putIfAbsent(address.get(), host);
                 if (other != null) {
-                    findings.add(Finding.on(host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, text, variable));
+                    findings.add(Finding.on(host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, text, variable)
+                            .about(variable, cluster.values(host)));
                 }
             });
         }
@@ -123,20 +127,32 @@ final class HostRules {
             cluster.memberName(host).ifPresent(name -> {
                 String other = known.putIfAbsent(name, host);
                 if (other != null) {
-                    findings.add(Finding.on(host, ERROR, Rule.DUPLICATE_MEMBER_NAME, other, host, name));
+                    findings.add(Finding.on(host, ERROR, Rule.DUPLICATE_MEMBER_NAME, other, host, name)
+                            .about("etcd_member_name", cluster.values(host)));
                 }
             });
         }
         all(
-                cluster.groups().getOrDefault("etcd", List.of()),
-                host -> cluster.values(host).written("etcd_member_name").isEmpty(),
+                cluster.inventory().hasKubeadmEtcd()
+                        ? List.of()
+                        : cluster.groups().getOrDefault("etcd", List.of()),
+                host -> isUnset(cluster.values(host), "etcd_member_name"),
                 Rule.NO_MEMBER_NAME,
                 findings);
     }
 
+    private static boolean isUnset(VariableValues values, String name) {
+        return values.written(name).isEmpty() && !values.isUnknown(name);
+    }
+
     /** A template or an encrypted value is no password that others can read. */
     private static boolean hasPassword(VariableValues values) {
-        return PASSWORDS.stream().flatMap(name -> values.written(name).stream()).anyMatch(HostRules::isClearText);
+        return PASSWORDS.stream()
+                .filter(name -> values.origin(name)
+                        .filter(HostVariables.Origin::isEncrypted)
+                        .isEmpty())
+                .flatMap(name -> values.written(name).stream())
+                .anyMatch(HostRules::isClearText);
     }
 
     private static boolean isClearText(JsonNode value) {
@@ -146,7 +162,7 @@ final class HostRules {
     }
 
     private static boolean ignoresHostKey(VariableValues values) {
-        return KEY_CHECKS.stream().anyMatch(name -> values.written(name).isPresent() && !values.isTrue(name))
+        return KEY_CHECKS.stream().anyMatch(name -> values.text(name).isPresent() && !values.isTrue(name))
                 || SSH_ARGUMENTS.stream()
                         .flatMap(name -> values.written(name).stream())
                         .anyMatch(value -> NO_KEY_CHECK.matcher(value.asText()).find());
@@ -160,7 +176,8 @@ final class HostRules {
         }
     }
 
-    private static String some(List<String> names) {
+    /** A list of names that fits into a sentence. */
+    static String some(List<String> names) {
         return names.size() <= MOST_NAMES
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, MOST_NAMES)) + " … (" + names.size() + ")";

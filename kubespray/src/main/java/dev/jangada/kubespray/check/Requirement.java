@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.kubespray.cluster.Conditions;
 import dev.jangada.kubespray.cluster.PlannedCluster;
@@ -11,6 +12,7 @@ import dev.jangada.problem.Message;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A rule between variables: an entry of {@code requirements.yaml}, which has its texts too. */
@@ -33,9 +35,32 @@ final class Requirement implements Message {
 
     static List<Finding> check(PlannedCluster cluster) {
         return all().stream()
-                .filter(rule -> rule.isFor(cluster.release()) && rule.isBroken(cluster.values()))
-                .map(rule -> Finding.of(rule.severity(), rule))
+                .filter(rule -> rule.isFor(cluster.release()))
+                .flatMap(rule -> rule.findings(cluster).stream())
                 .toList();
+    }
+
+    private List<Finding> findings(PlannedCluster cluster) {
+        List<String> hosts = switch (entry.path("hosts").asText()) {
+            case "controlPlane" -> cluster.hosts(HostRole.CONTROL_PLANE);
+            case "etcd" -> cluster.hosts(HostRole.ETCD);
+            default -> cluster.nodes();
+        };
+        return Finding.onEach(
+                hosts,
+                host -> Stream.of(cluster.values(host)).filter(this::isBroken).map(this::finding));
+    }
+
+    /** The finding, with the file of the most specific condition that the inventory sets: the last one. */
+    private Finding finding(VariableValues values) {
+        Finding finding =
+                Finding.of(entry.path("assertion").asBoolean() ? Severity.ofAssertion(values) : severity(), this);
+        return entry.path("when")
+                .propertyStream()
+                .flatMap(condition -> values.origin(condition.getKey()).stream())
+                .reduce((_, last) -> last)
+                .map(origin -> finding.in(origin.file()))
+                .orElse(finding);
     }
 
     @Override

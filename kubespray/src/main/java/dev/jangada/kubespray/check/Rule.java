@@ -23,6 +23,14 @@ enum Rule implements Message {
     SINGLE_ETCD,
     /** Number of members. */
     MANY_ETCD,
+    /** Members, hosts of the group etcd. */
+    ETCD_GROUP_NOT_USED,
+    /** Number of members. */
+    EVEN_KUBEADM_ETCD,
+    /** Group, similar group, hosts. */
+    MISSPELLED_GROUP,
+    /** Hosts. */
+    HOST_WITHOUT_ROLE,
     SINGLE_CONTROL_PLANE,
 
     // Hosts
@@ -50,6 +58,10 @@ enum Rule implements Message {
     FILE_NOT_READ,
     /** File. */
     MISREAD_FILE,
+    /** File. */
+    UNPARSABLE_FILE,
+    /** File. */
+    ENCRYPTED_FILE,
     /** Variable, value. */
     TEXT_IS_TRUE,
     /** Variable, value. */
@@ -78,11 +90,23 @@ enum Rule implements Message {
     UNKNOWN_VARIABLE,
     /** Variable, last release, chosen release. */
     REMOVED_VARIABLE,
+    /** Variable. */
+    NOT_A_SINGLE_VALUE,
+    /** Variable, release, its meaning. */
+    CHANGED_FORM,
+    /** Variable, first release, chosen release. */
+    NEWER_VARIABLE,
+    /** Variable. */
+    UNREAD_VARIABLE,
+    /** Variable. */
+    UNUSED_MIRROR,
+    /** Variable, value, release, its versions. */
+    NO_CHECKSUM,
     /** Version, release, its versions. */
     UNSUPPORTED_KUBERNETES,
     /** Variable, value, release. */
     VERSION_WITH_V,
-    /** Value, release. */
+    /** Value, release, variable. */
     VERSION_WITHOUT_V,
     /** Version, lowest version. */
     OLD_CONTAINERD,
@@ -98,6 +122,10 @@ enum Rule implements Message {
     ADDRESS_IN_NETWORK,
     /** Variable, address, host. */
     ADDRESS_OF_HOST,
+    /** Pool, hosts. */
+    HOST_IN_POOL,
+    /** Variable, pool, other variable, network. */
+    POOL_OUTSIDE_POD_NETWORK,
     /** Variable, network. */
     PUBLIC_NETWORK,
     /** Variable, network, number of nodes that fit, number of nodes. */
@@ -126,6 +154,10 @@ enum Rule implements Message {
     CHANGED_MEMBER_NAME,
     /** Variable, value before, value. */
     CHANGED_VALUE,
+    /** Host, group. */
+    LEFT_GROUP,
+    /** Host, variable, address before, address. */
+    CHANGED_ADDRESS,
     /** Host. */
     MISSING_HOST,
 }

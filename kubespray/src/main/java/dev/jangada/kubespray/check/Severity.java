@@ -1,5 +1,6 @@
 package dev.jangada.kubespray.check;
 
+import dev.jangada.kubespray.cluster.VariableValues;
 import java.util.Locale;
 
 /** How bad a finding is. */
@@ -10,6 +11,11 @@ public enum Severity {
     WARNING,
     /** Something could not be checked, or is good to know. */
     NOTE;
+
+    /** The severity of breaking one of the assertions that Kubespray skips with {@code ignore_assert_errors}. */
+    static Severity ofAssertion(VariableValues values) {
+        return values.isTrue("ignore_assert_errors") ? WARNING : ERROR;
+    }
 
     /** The word for scripts. */
     public String word() {

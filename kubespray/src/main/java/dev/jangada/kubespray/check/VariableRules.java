@@ -9,93 +9,79 @@ import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.kubespray.release.KubesprayRelease;
-import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.kubespray.variable.KnownVariable;
 import dev.jangada.kubespray.variable.KubesprayVariables;
 import dev.jangada.kubespray.variable.ValueType;
+import dev.jangada.kubespray.variable.VariableName;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Names and values of variables. Values are shown only for those in the table, none of which is a secret. */
+/** The values of variables. Values are shown only for those in the table, none of which is a secret. */
 final class VariableRules {
-
-    /** Source: Kubespray 2.31, roles/kubespray_defaults/vars/main/main.yml, containerd_min_version_required. */
-    private static final VersionNumber LOWEST_CONTAINERD = new VersionNumber(List.of(1, 3, 7));
 
     private VariableRules() {}
 
     static List<Finding> check(PlannedCluster cluster) {
-        var findings = new ArrayList<Finding>();
-        var names = new TreeSet<String>();
-        cluster.hosts().forEach(host -> names.addAll(cluster.values(host).names()));
-        for (String name : names) {
-            Optional<KnownVariable> known =
-                    KubesprayVariables.of(name).filter(variable -> variable.existsIn(cluster.release()));
-            if (known.isPresent()) {
-                values(cluster, known.get(), findings);
-            } else if (cluster.hosts().stream().anyMatch(host -> isUsed(cluster.values(host), name))) {
-                name(cluster.release(), name).ifPresent(findings::add);
-            }
-        }
-        versions(cluster, findings);
-        cluster.unusedFiles().forEach(file -> findings.add(Finding.of(WARNING, Rule.FILE_NOT_READ, file)));
+        var findings = new ArrayList<>(Finding.onEach(cluster.hosts(), host -> {
+            VariableValues values = cluster.values(host);
+            return values.names().stream()
+                    .sorted()
+                    .flatMap(name ->
+                            value(cluster.release(), name, values)
+                                    .map(finding -> finding.about(name, values))
+                                    .stream());
+        }));
+        KubesprayVariables.all().stream()
+                .filter(variable -> variable.isForWholeCluster() && variable.existsIn(cluster.release()))
+                .map(KnownVariable::name)
+                .filter(name -> cluster.hosts().stream()
+                        .anyMatch(host -> cluster.values(host).written(name).isPresent()))
+                .forEach(name -> differences(cluster, name).ifPresent(findings::add));
         return findings;
     }
 
-    /** Old samples switch off much that is gone; nothing is lost with that. */
-    private static boolean isUsed(VariableValues values, String name) {
+    private static Optional<Finding> value(KubesprayRelease release, String name, VariableValues values) {
+        Optional<KnownVariable> known = values.known(name);
         return values.written(name)
-                .filter(value ->
-                        !value.asText("set").isEmpty() && !value.asText().equalsIgnoreCase("false"))
-                .isPresent();
+                .flatMap(written ->
+                        known.isPresent() ? value(release, known.get(), written, values) : form(release, name, written))
+                .map(finding -> finding.severity() == ERROR && !values.isUsed(name)
+                        ? new Finding(WARNING, finding.host(), finding.text())
+                        : finding);
     }
 
-    private static Optional<Finding> name(KubesprayRelease release, String name) {
-        if (name.startsWith("ansible_") || !name.contains("_")) {
-            return Optional.empty();
-        }
-        Optional<VersionNumber> last = KubesprayVariables.lastRelease(name);
-        if (last.isPresent()) {
-            return last.filter(minor -> !minor.isAtLeast(release.version().minor()))
-                    .map(minor -> Finding.of(WARNING, Rule.REMOVED_VARIABLE, name, minor));
-        }
-        return KubesprayVariables.suggestion(name)
-                .map(similar -> Finding.of(WARNING, Rule.UNKNOWN_VARIABLE, name, similar));
+    /**
+     * A single value in a variable outside the table whose default is a list or map. It is only a warning, because some roles accept
+     * both forms.
+     */
+    private static Optional<Finding> form(KubesprayRelease release, String name, JsonNode written) {
+        return KubesprayVariables.name(name)
+                .filter(known -> known.isReadBy(release))
+                .flatMap(VariableName::form)
+                .filter(_ -> written.isTextual() && !written.asText().isEmpty() && !isTemplate(written))
+                .map(form -> Finding.of(WARNING, form == ValueType.LIST ? Rule.NOT_A_LIST : Rule.NOT_A_MAP, name));
     }
 
-    /** Each value once, however many hosts have it. */
-    private static void values(PlannedCluster cluster, KnownVariable variable, List<Finding> findings) {
-        Map<Optional<JsonNode>, String> different = new LinkedHashMap<>();
-        for (String host : cluster.hosts()) {
-            different.putIfAbsent(cluster.values(host).written(variable.name()), host);
-        }
-        different.forEach((value, host) -> value.flatMap(
-                        written -> value(cluster.release(), variable, written, cluster.values(host)))
-                .map(finding -> different.size() == 1
-                        ? finding
-                        : new Finding(finding.severity(), Optional.of(host), finding.text()))
-                .ifPresent(findings::add));
-        if (variable.isForWholeCluster()) {
-            differences(cluster, variable.name()).ifPresent(findings::add);
-        }
-    }
-
-    /** Hosts that only run etcd have no use for most variables, and the samples of Kubespray do not set them there. */
     private static Optional<Finding> differences(PlannedCluster cluster, String name) {
-        List<String> hosts = name.startsWith("etcd_") ? cluster.hosts() : cluster.nodes();
+        Predicate<String> isKnown = host -> !cluster.values(host).isUnknown(name);
+        List<String> hosts = cluster.readersOf(name).stream().filter(isKnown).toList();
         Optional<Finding> finding =
                 differences(name, hosts, host -> cluster.values(host).text(name));
         // The version of Kubernetes decides that of etcd.
         return finding.isEmpty() && name.equals("kube_version")
                 ? differences(
-                        name, cluster.hosts(), host -> cluster.values(host).etcd())
+                        name,
+                        cluster.hosts().stream().filter(isKnown).toList(),
+                        host -> cluster.values(host).etcd())
                 : finding;
     }
 
@@ -111,18 +97,27 @@ final class VariableRules {
     private static Optional<Finding> value(
             KubesprayRelease release, KnownVariable variable, JsonNode written, VariableValues values) {
         String name = variable.name();
-        if (variable.type() == ValueType.LIST || variable.type() == ValueType.MAP) {
-            return container(variable, written);
+        ValueType type = variable.type(release);
+        if (values.isUnknown(name)) {
+            // Lists and maps are often built by templates, and few rules look into them.
+            return type == ValueType.LIST || type == ValueType.MAP || type == ValueType.ANY
+                    ? Optional.empty()
+                    : Optional.of(Finding.of(NOTE, Rule.NOT_CHECKED, name));
+        }
+        if (type == ValueType.LIST || type == ValueType.MAP) {
+            return container(release, variable, written);
         }
         Optional<String> text = values.text(name);
         if (text.isEmpty()) {
-            boolean isEmpty = written.isTextual() && written.asText().isEmpty();
-            return isEmpty ? Optional.empty() : Optional.of(Finding.of(NOTE, Rule.NOT_CHECKED, name));
+            return written.isContainerNode() && type != ValueType.ANY
+                    ? wrong(Rule.NOT_A_SINGLE_VALUE, name)
+                    : Optional.empty();
         }
         String value = text.get();
-        return switch (variable.type()) {
-            case BOOLEAN -> written.isBoolean() ? Optional.empty() : notBoolean(variable, value);
-            case NUMBER -> values.number(name).isPresent() ? Optional.empty() : wrong(Rule.NOT_A_NUMBER, name, value);
+        return switch (type) {
+            case BOOLEAN ->
+                written.isBoolean() || isTemplate(written) ? Optional.empty() : notBoolean(variable, value, values);
+            case NUMBER -> value.matches("-?\\d{1,19}") ? Optional.empty() : wrong(Rule.NOT_A_NUMBER, name, value);
             case CHOICE -> {
                 List<String> choices = variable.choices(release);
                 yield choices.contains(value)
@@ -133,25 +128,47 @@ final class VariableRules {
                 AddressRange.address(value).isPresent() ? Optional.empty() : wrong(Rule.NOT_AN_ADDRESS, name, value);
             case NETWORK -> network(name, value, 32, "10.233.64.0/18");
             case NETWORK6 -> network(name, value, 128, "fd85:ee78:d8a6:8607::1:0/112");
-            case VERSION, PATH, TEXT, LIST, MAP -> Optional.empty();
+            case VERSION, PATH, TEXT, LIST, MAP, ANY -> Optional.empty();
         };
     }
 
-    private static Optional<Finding> container(KnownVariable variable, JsonNode written) {
-        boolean isTemplate = written.isTextual() && written.asText().contains("{{");
-        boolean isList = variable.type() == ValueType.LIST;
-        if (isTemplate || written.isArray() == isList && written.isObject() != isList) {
+    private static Optional<Finding> container(KubesprayRelease release, KnownVariable variable, JsonNode written) {
+        boolean isList = variable.type(release) == ValueType.LIST;
+        if (isTemplate(written) || (isList ? written.isArray() : written.isObject())) {
             return Optional.empty();
         }
-        return wrong(isList ? Rule.NOT_A_LIST : Rule.NOT_A_MAP, variable.name());
+        return variable.changesType()
+                ? wrong(Rule.CHANGED_FORM, variable.name(), release, LocalizedMessage.of(new Meaning(variable)))
+                : wrong(isList ? Rule.NOT_A_LIST : Rule.NOT_A_MAP, variable.name());
     }
 
-    private static Optional<Finding> notBoolean(KnownVariable variable, String value) {
+    /** The description of a variable, as a part of a finding. */
+    private record Meaning(KnownVariable variable) implements Message {
+        @Override
+        public String name() {
+            return variable.name();
+        }
+
+        @Override
+        public String in(Locale locale, @Nullable Object... arguments) {
+            return variable.meaning(locale);
+        }
+    }
+
+    private static boolean isTemplate(JsonNode written) {
+        return written.isTextual()
+                && (written.asText().contains("{{") || written.asText().contains("{%"));
+    }
+
+    private static Optional<Finding> notBoolean(KnownVariable variable, String value, VariableValues values) {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "false", "no", "off", "0" -> wrong(Rule.TEXT_IS_TRUE, variable.name(), value);
             case "true", "yes", "on", "1" ->
                 Optional.of(Finding.of(
-                        variable.isStrict() ? ERROR : WARNING, Rule.TEXT_NOT_BOOLEAN, variable.name(), value));
+                        variable.isStrict() ? Severity.ofAssertion(values) : WARNING,
+                        Rule.TEXT_NOT_BOOLEAN,
+                        variable.name(),
+                        value));
             default -> wrong(Rule.NOT_BOOLEAN, variable.name(), value);
         };
     }
@@ -168,38 +185,5 @@ final class VariableRules {
 
     private static Optional<Finding> wrong(Rule rule, Object... arguments) {
         return Optional.of(Finding.of(ERROR, rule, arguments));
-    }
-
-    private static void versions(PlannedCluster cluster, List<Finding> findings) {
-        KubesprayRelease release = cluster.release();
-        VariableValues values = cluster.values();
-        if (release.hasPlainVersions()) {
-            values.names().stream()
-                    .filter(name -> name.endsWith("_version")
-                            && KubesprayVariables.lastRelease(name).isPresent())
-                    .forEach(name -> values.text(name)
-                            .filter(version -> version.matches("v\\d.*"))
-                            .ifPresent(version ->
-                                    findings.add(Finding.of(ERROR, Rule.VERSION_WITH_V, name, version, release))));
-        } else {
-            values.text("kube_version")
-                    .filter(version -> !version.startsWith("v"))
-                    .ifPresent(version -> findings.add(Finding.of(ERROR, Rule.VERSION_WITHOUT_V, version, release)));
-        }
-        values.kubernetes()
-                .filter(version -> !release.installs(version))
-                .ifPresent(version -> findings.add(Finding.of(
-                        ERROR,
-                        Rule.UNSUPPORTED_KUBERNETES,
-                        version,
-                        release,
-                        release.kubernetesVersions().stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(", ")))));
-        values.text("containerd_version")
-                .flatMap(VersionNumber::of)
-                .filter(version -> !version.isAtLeast(LOWEST_CONTAINERD)
-                        && values.text("container_manager").equals(Optional.of("containerd")))
-                .ifPresent(version -> findings.add(Finding.of(ERROR, Rule.OLD_CONTAINERD, version, LOWEST_CONTAINERD)));
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.kubespray.cluster;
 
 import dev.jangada.kubespray.network.AddressRange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,27 +34,31 @@ public record ClusterNetwork(Kind kind, String variable, AddressRange range, Opt
     /** The networks of a cluster; one whose variable is no network is left out. */
     public static List<ClusterNetwork> of(PlannedCluster cluster) {
         VariableValues values = cluster.values();
+        Optional<Integer> maxPods = cluster.nodes().stream()
+                .flatMap(node -> cluster.values(node).number("kubelet_max_pods").stream())
+                .max(Comparator.naturalOrder());
         var networks = new ArrayList<ClusterNetwork>();
-        if (values.known("ipv4_stack").isEmpty() || values.isTrue("ipv4_stack")) {
-            add(networks, values, "");
+        if (values.known("ipv4_stack").isEmpty() || values.isTrue("ipv4_stack") || values.isUnknown("ipv4_stack")) {
+            add(networks, values, maxPods, "");
         }
-        if (values.isTrue("ipv6_stack") || values.isTrue("enable_dual_stack_networks")) {
-            add(networks, values, "_ipv6");
+        if (values.isTrue("ipv6_stack")) {
+            add(networks, values, maxPods, "_ipv6");
         }
         return networks;
     }
 
-    private static void add(List<ClusterNetwork> networks, VariableValues values, String suffix) {
+    private static void add(
+            List<ClusterNetwork> networks, VariableValues values, Optional<Integer> maxPods, String suffix) {
         String plugin = values.text("kube_network_plugin").orElse("");
         Optional<Integer> prefix = switch (plugin) {
             case CALICO -> suffix.isEmpty() ? values.number("calico_pool_blocksize") : Optional.of(IPV6_BLOCK);
-            case "none", "cni", "custom_cni", "macvlan", "kube-ovn" -> Optional.empty();
+            case "", "none", "cni", "custom_cni", "macvlan", "kube-ovn" -> Optional.empty();
             default -> values.number("kube_network_node_prefix" + suffix);
         };
         String pods = "kube_pods_subnet" + suffix;
         values.network(pods).ifPresent(range -> {
             int size = prefix.map(length -> power(range.bits() - length)).orElse(1);
-            int most = values.number("kubelet_max_pods").orElse(size);
+            int most = maxPods.orElse(size);
             int parts = plugin.equals(CALICO) ? Math.max(1, Math.ceilDiv(most, Math.max(1, size))) : 0;
             networks.add(new ClusterNetwork(Kind.PODS, pods, range, prefix, parts));
         });

@@ -8,7 +8,7 @@ import java.util.stream.StreamSupport;
 
 /**
  * Conditions on variables, as the tables of this module have them: <code>{kube_proxy_mode: [iptables, ipvs]}</code>. The
- * word {@code set} is any value that the inventory has.
+ * word {@code set} is any value that the inventory has, except an empty list or map.
  */
 public final class Conditions {
 
@@ -29,11 +29,13 @@ public final class Conditions {
     private static boolean holds(Map.Entry<String, JsonNode> condition, VariableValues values, boolean unknown) {
         String name = condition.getKey();
         if (condition.getValue().asText().equals(SET)) {
-            return values.written(name).isPresent();
+            return values.written(name)
+                    .map(value -> !value.isContainerNode() || !value.isEmpty())
+                    .orElseGet(() -> unknown && values.isUnknown(name));
         }
         Optional<String> value = values.text(name);
         if (value.isEmpty()) {
-            return unknown && values.written(name).isPresent();
+            return unknown && values.isUnknown(name);
         }
         Iterable<JsonNode> wanted =
                 condition.getValue().isArray() ? condition.getValue() : List.of(condition.getValue());

@@ -2,11 +2,11 @@ package dev.jangada.kubespray.cluster;
 
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.inventory.KubesprayInventory;
-import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.kubespray.variable.KnownVariable;
 import dev.jangada.kubespray.variable.KubesprayVariables;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,34 +14,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The cluster that an inventory describes, as a release of Kubespray would install it. */
 public final class PlannedCluster {
 
-    private static final String NODES = "k8s_cluster";
+    /** Separates variable and host in the keys of {@link #fixedValues}. */
+    public static final String ON_HOST = "@";
 
     private final KubesprayInventory inventory;
     private final KubesprayRelease release;
     private final Map<String, List<String>> groups;
     private final Map<String, VariableValues> values = new HashMap<>();
 
-    /**
-     * The cluster of an inventory.
-     *
-     * @param inventory an inventory that is used for nothing else: groups that Kubespray makes at run time are added
-     */
+    /** The cluster of an inventory. */
     public PlannedCluster(KubesprayInventory inventory, KubesprayRelease release) {
         this.inventory = inventory;
         this.release = release;
         this.groups = inventory.ansible().groups();
-        AnsibleInventory ansible = inventory.ansible();
-        // Source: Kubespray 2.31, roles/dynamic_groups/tasks/main.yml.
-        ansible.groupBy("kube_control_plane", hosts(HostRole.CONTROL_PLANE));
-        ansible.groupBy("kube_node", groups.getOrDefault("kube-node", List.of()));
-        ansible.groupBy(NODES, nodes());
         for (String host : inventory.names()) {
-            values.put(host, new VariableValues(ansible.variables(host), release));
+            values.put(host, new VariableValues(inventory.variables(host), release));
         }
+    }
+
+    /** The inventory that describes the cluster. */
+    public KubesprayInventory inventory() {
+        return inventory;
+    }
+
+    /** The encrypted variable files that were not read, because no vault password is known. */
+    public List<Path> unreadFiles() {
+        return hosts().stream()
+                .flatMap(host -> values(host).unreadFiles().stream())
+                .distinct()
+                .toList();
     }
 
     /** The release of Kubespray. */
@@ -56,7 +62,7 @@ public final class PlannedCluster {
 
     /** The files in {@code group_vars} and {@code host_vars} that Ansible passes over. */
     public List<String> unusedFiles() {
-        return inventory.ansible().unusedFiles();
+        return inventory.unusedFiles();
     }
 
     /** The files of the inventory that Ansible reads wrongly, or not at all, because of their encoding. */
@@ -76,11 +82,6 @@ public final class PlannedCluster {
 
     /** The names of the hosts that become nodes of Kubernetes: all but those that only run etcd. */
     public List<String> nodes() {
-        if (groups.containsKey(NODES)) {
-            return Objects.requireNonNull(groups.get(NODES)).stream()
-                    .filter(hosts()::contains)
-                    .toList();
-        }
         var nodes = new LinkedHashSet<>(hosts(HostRole.CONTROL_PLANE));
         nodes.addAll(hosts(HostRole.WORKER));
         return List.copyOf(nodes);
@@ -101,31 +102,68 @@ public final class PlannedCluster {
         return values(hosts(HostRole.CONTROL_PLANE).stream().findFirst().orElse(hosts().getFirst()));
     }
 
-    /** The values that a running cluster keeps, by the names of their variables. */
+    /** The hosts on which Kubespray reads a variable of the table. Its samples set most of them for nodes only. */
+    public List<String> readersOf(String variable) {
+        if (variable.equals("etcd_deployment_type") || variable.equals("etcd_events_cluster_enabled")) {
+            return Stream.of(HostRole.CONTROL_PLANE, HostRole.ETCD)
+                    .flatMap(role -> hosts(role).stream())
+                    .distinct()
+                    .toList();
+        }
+        return variable.startsWith("etcd_") ? hosts(HostRole.ETCD) : nodes();
+    }
+
+    /**
+     * The values that a running cluster keeps, by the names of their variables. A host whose value differs from that of the first
+     * control plane node has the key {@code VARIABLE@HOST}.
+     */
     public Map<String, String> fixedValues() {
         var fixed = new LinkedHashMap<String, String>();
         KubesprayVariables.all().stream()
                 .filter(KnownVariable::isFixed)
-                .forEach(variable ->
-                        values().text(variable.name()).ifPresent(value -> fixed.put(variable.name(), value)));
+                .map(KnownVariable::name)
+                .forEach(name -> {
+                    Optional<String> common = fixedValue(values(), name);
+                    common.ifPresent(value -> fixed.put(name, value));
+                    for (String host : readersOf(name)) {
+                        fixedValue(values(host), name)
+                                .filter(value -> !common.equals(Optional.of(value)))
+                                .ifPresent(value -> fixed.put(name + ON_HOST + host, value));
+                    }
+                });
         return fixed;
+    }
+
+    /** The value of a fixed variable on a host; the items of a list are joined by commas. Empty if it is unknown or not used. */
+    public static Optional<String> fixedValue(VariableValues values, String name) {
+        return Optional.of(name)
+                .filter(_ -> values.isUsed(name) && !values.isUnknown(name))
+                .flatMap(_ -> values.text(name).or(() -> Optional.of(String.join(",", values.texts(name, "")))))
+                .filter(value -> !value.isEmpty());
     }
 
     /** The address of a host in the cluster's network: {@code ip}, or else the one for SSH, if it is no name. */
     public Optional<AddressRange> address(String host) {
         VariableValues variables = values(host);
-        return variables
-                .text("ip")
-                .or(() -> variables.text("ansible_host"))
-                .or(() -> variables.text("ansible_ssh_host"))
-                .or(() -> Optional.of(host))
+        return Stream.of("ip", "ansible_host", "ansible_ssh_host")
+                .filter(name -> variables.text(name).isPresent()
+                        || (variables.written(name).isPresent() && variables.isUnknown(name)))
+                .findFirst()
+                .map(variables::text)
+                .orElse(Optional.of(host))
                 .flatMap(AddressRange::address);
     }
 
-    /** The name of a host as a member of etcd; empty if it is none. */
+    /** The name of a host as a member of etcd; empty if it is none, or the name is unknown. */
     public Optional<String> memberName(String host) {
         int position = hosts(HostRole.ETCD).indexOf(host) + 1;
-        return position == 0
+        if (position == 0) {
+            return Optional.empty();
+        }
+        if (inventory.hasKubeadmEtcd()) {
+            return Optional.of(host);
+        }
+        return values(host).isUnknown("etcd_member_name")
                 ? Optional.empty()
                 : values(host).text("etcd_member_name").or(() -> Optional.of("etcd" + position));
     }

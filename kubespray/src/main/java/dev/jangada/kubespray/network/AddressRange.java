@@ -49,6 +49,17 @@ public record AddressRange(BigInteger first, BigInteger last, int bits) {
                 .map(address -> of(address.first, prefix, address.bits));
     }
 
+    /** A network, or two addresses with a hyphen between them: {@code 10.0.0.200-10.0.0.210}. Empty if the text is neither. */
+    public static Optional<AddressRange> range(String text) {
+        String[] ends = text.split("-", 2);
+        return ends.length == 1
+                ? network(text)
+                : address(ends[0].strip())
+                        .flatMap(from -> address(ends[1].strip())
+                                .filter(to -> to.bits == from.bits && to.first.compareTo(from.first) >= 0)
+                                .map(to -> new AddressRange(from.first, to.first, from.bits)));
+    }
+
     /** The network with a prefix length that has an address. */
     public static AddressRange of(BigInteger address, int prefix, int bits) {
         BigInteger size = BigInteger.ONE.shiftLeft(bits - prefix);

@@ -50,7 +50,11 @@ public record Answers(
     public static Answers read(Path file) {
         JsonNode answers;
         try {
-            answers = KubeYaml.read(file.toString(), UserText.read(file, MOST_BYTES, ExitCode.USAGE));
+            String text = UserText.read(file, MOST_BYTES, ExitCode.USAGE);
+            // As a number, the version 2.30 would become 2.3.
+            answers = KubeYaml.read(
+                    file.toString(),
+                    text.replaceAll("(?m)\\b((?:release|\\w+_version): +)(\\d+\\.\\d+)(?= *(?:[,}#]|$))", "$1'$2'"));
         } catch (IOException e) {
             throw new Problem(e, ExitCode.USAGE, PlanMessage.UNREADABLE, file, FileFailure.reason(e));
         }

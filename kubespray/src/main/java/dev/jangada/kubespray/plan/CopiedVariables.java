@@ -1,5 +1,6 @@
 package dev.jangada.kubespray.plan;
 
+import dev.jangada.hosts.inventory.KubesprayInventory;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
@@ -12,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +22,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The files in {@code group_vars} and {@code host_vars} beside an inventory, unchanged, because they have comments and
- * encrypted values. Files of groups with old names get the new ones. So are those in {@code credentials}, where Kubespray keeps the key of
- * encrypted Secrets.
+ * encrypted values. Files of groups with old names get the new ones. Also copied are {@code credentials}, where Kubespray keeps the key of
+ * encrypted Secrets, and what variables refer to below {@code inventory_dir}.
  */
 final class CopiedVariables {
 
@@ -32,6 +36,10 @@ final class CopiedVariables {
     private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
 
     private static final long MOST_BYTES = 16 << 20;
+
+    /** A use of {@code inventory_dir}, with the first name of the path that follows it, if that is written out. */
+    private static final Pattern INVENTORY_DIR =
+            Pattern.compile("\\binventory_dir\\b(?:\\s*(?:}}|[+~]\\s*['\"])/+([^/\\s'\"{}]+)(?=$|[/\\s'\"]))?");
 
     private final Path folder;
     private final Set<String> names;
@@ -41,20 +49,52 @@ final class CopiedVariables {
     /**
      * Reads the files.
      *
-     * @param folder the directory of the inventory
-     * @param names the names of all hosts and groups, which can have dots
      * @param newNames the new names of groups by their old ones
      * @throws Problem if one cannot be read
      */
-    CopiedVariables(Path folder, Set<String> names, Map<String, String> newNames) {
-        this.folder = folder;
-        this.names = names;
+    CopiedVariables(KubesprayInventory inventory, Map<String, String> newNames) {
+        this.folder = inventory.ansible().directory();
+        this.names = new HashSet<>(inventory.ansible().hosts());
+        names.addAll(inventory.ansible().groups().keySet());
         copy("host_vars", Map.of());
         copy("group_vars", newNames);
         Path credentials = folder.resolve("credentials");
         if (Files.isDirectory(credentials)) {
             addAll(credentials, "credentials", _ -> true);
         }
+        var isCopied = new HashMap<>(Map.of("credentials", true, "group_vars", true, "host_vars", true));
+        VariableUses.of(inventory, INVENTORY_DIR).forEach((variable, uses) -> {
+            long missed = uses.stream()
+                    .map(use -> use.group(1))
+                    .filter(name ->
+                            name == null || !isCopied.computeIfAbsent(name, _ -> copyReferenced(variable, name)))
+                    .count();
+            if (missed > 0) {
+                changes.add(LocalizedMessage.of(PlanMessage.NOT_COPIED, variable, folder));
+            }
+        });
+    }
+
+    /** Copies a file or directory beside the inventory. Returns false if the new inventory lacks something that the original has. */
+    private boolean copyReferenced(String variable, String name) {
+        if (name.equals(".") || name.equals("..") || ClusterDirectory.INVENTORY.endsWith("/" + name)) {
+            return false;
+        }
+        Path entry = folder.resolve(name);
+        if (!Files.exists(entry)) {
+            return true;
+        }
+        try {
+            if (Files.isDirectory(entry)) {
+                addAll(entry, name, _ -> true);
+            } else {
+                files.put(name, read(entry));
+            }
+        } catch (Problem tooLargeOrUnreadable) {
+            return false;
+        }
+        changes.add(LocalizedMessage.of(PlanMessage.COPIED, name, variable));
+        return true;
     }
 
     /** The content of the files, by their path from the directory of the inventory. */
@@ -62,7 +102,7 @@ final class CopiedVariables {
         return files;
     }
 
-    /** The files with another name. */
+    /** The files that got another name, were copied for a variable, or could not be. */
     List<LocalizedMessage> changes() {
         return changes;
     }

@@ -1,76 +1,62 @@
 package dev.jangada.kubespray.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.hosts.inventory.KubesprayInventory;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.hosts.inventory.ansible.HostVariables;
-import dev.jangada.hosts.inventory.ansible.InventoryYaml;
-import dev.jangada.kube.model.Json;
-import dev.jangada.kubespray.network.AddressRange;
-import dev.jangada.kubespray.network.PrivateNetworks;
+import dev.jangada.kubespray.check.Finding;
+import dev.jangada.kubespray.plan.ConvertedInventory.NodeGroup;
+import dev.jangada.kubespray.playbook.ListedInventory;
+import dev.jangada.kubespray.playbook.Passwords;
+import dev.jangada.kubespray.validation.InventoryComparison;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 
 /**
- * An inventory of any age as Kubespray wants it today: with the names of groups and variables that it knows, a declared
- * group {@code k8s_cluster}, and the addresses and names of members that it would otherwise guess.
+ * An inventory of any age, converted for today's Kubespray and verified: the result is read back, and each host keeps its roles and
+ * values, or the change is named.
  */
 public final class ImportedInventory {
 
-    /** Source: Kubespray 2.31, roles/dynamic_groups/tasks/main.yml; 2.26, playbooks/boilerplate.yml. */
-    private static final Map<String, String> GROUPS = Map.of(
-            "kube-master", "kube_control_plane",
-            "kube_master", "kube_control_plane",
-            "kube-node", "kube_node",
-            "calico-rr", "calico_rr",
-            "no-floating", "no_floating",
-            "k8s-cluster", "k8s_cluster");
-
-    /** Names that Ansible replaced in version 2.0. */
-    private static final Map<String, String> VARIABLES = Map.of(
-            "ansible_ssh_host", "ansible_host",
-            "ansible_ssh_port", "ansible_port",
-            "ansible_ssh_user", "ansible_user",
-            "ansible_ssh_pass", "ansible_password",
-            "ansible_sudo_pass", "ansible_become_password",
-            "ansible_sudo_user", "ansible_become_user");
-
-    private static final String CHILDREN = "children";
-
-    private final KubesprayInventory inventory;
-    private final CopiedVariables copied;
-    private final ObjectNode all;
+    private final KubesprayInventory original;
+    private final AnsibleVault vault;
+    private final ConvertedInventory converted;
+    private final List<Path> unreadFiles;
     private final List<LocalizedMessage> changes = new ArrayList<>();
 
     /**
      * Converts an inventory.
      *
-     * @param place the file or directory that it was read from
+     * @param vault the vault with which the original was read
      * @throws Problem if files beside it cannot be read
      */
-    public ImportedInventory(KubesprayInventory inventory, Path place) {
-        this.inventory = inventory;
-        Path absolute = place.toAbsolutePath().normalize();
-        var names = new HashSet<>(inventory.ansible().hosts());
-        names.addAll(inventory.ansible().groups().keySet());
-        this.copied = new CopiedVariables(
-                Files.isDirectory(absolute) ? absolute : Objects.requireNonNull(absolute.getParent()), names, GROUPS);
-        this.all = (ObjectNode) inventory.ansible().definition().get("all");
-        groups();
-        variables();
-        addresses();
+    public ImportedInventory(KubesprayInventory original, AnsibleVault vault) {
+        this.original = original;
+        this.vault = vault;
+        this.unreadFiles = original.ansible().hosts().stream()
+                .flatMap(host -> original.variables(host).unreadFiles().stream())
+                .distinct()
+                .toList();
+        var copied = new CopiedVariables(original, ConvertedInventory.renamedGroups(original));
+        this.converted = convert(copied);
+        changes.addAll(converted.changes());
         changes.addAll(copied.changes());
+        keepValues();
+        ConvertedInventory.renamedGroups(original)
+                .forEach((old, name) -> VariableUses.of(original, Pattern.compile("\\{[{%].*\\b" + old + "\\b"))
+                        .keySet()
+                        .forEach(variable ->
+                                changes.add(LocalizedMessage.of(PlanMessage.USES_OLD_GROUP, variable, old, name))));
+        original.unusedFiles().forEach(file -> changes.add(LocalizedMessage.of(PlanMessage.UNUSED_FILE, file)));
+        unreadFiles.forEach(file -> changes.add(LocalizedMessage.of(PlanMessage.NOT_COMPARED, file)));
     }
 
     /** What is different from the original, each in a sentence. */
@@ -84,127 +70,84 @@ public final class ImportedInventory {
      * @param locale the language of comments
      */
     public Map<String, byte[]> files(Locale locale) {
-        var files = new LinkedHashMap<String, byte[]>();
-        String text = "# " + PlanMessage.INVENTORY_COMMENT.in(locale) + "\n"
-                + InventoryYaml.of(Json.object().set("all", all));
-        files.put(ClusterDirectory.INVENTORY, text.getBytes(StandardCharsets.UTF_8));
-        copied.files().forEach((path, content) -> files.put("inventory/" + path, content));
-        return files;
-    }
-
-    private void groups() {
-        ObjectNode groups = Json.object();
-        all.path(CHILDREN).properties().forEach(group -> {
-            String name = newName(group.getKey());
-            if (!name.equals(group.getKey())) {
-                changes.add(LocalizedMessage.of(PlanMessage.RENAMED_GROUP, group.getKey(), name));
-            }
-            ObjectNode fields = groups.withObjectProperty(name);
-            group.getValue().properties().forEach(section -> {
-                ObjectNode target = fields.withObjectProperty(section.getKey());
-                boolean hasGroups = section.getKey().equals(CHILDREN);
-                section.getValue()
-                        .properties()
-                        .forEach(item ->
-                                target.set(hasGroups ? newName(item.getKey()) : item.getKey(), item.getValue()));
-            });
-        });
-        boolean isDeclared = groups.has("k8s_cluster");
-        ObjectNode nodes = groups.withObjectProperty("k8s_cluster").withObjectProperty(CHILDREN);
-        var children = new ArrayList<String>();
-        for (String name : List.of("kube_control_plane", "kube_node", "calico_rr")) {
-            if (groups.has(name) && !nodes.has(name)) {
-                nodes.putObject(name);
-                children.add(name);
-            }
-        }
-        if (!isDeclared || !children.isEmpty()) {
-            changes.add(LocalizedMessage.of(PlanMessage.ADDED_GROUP, String.join(", ", children)));
-        }
-        all.set(CHILDREN, groups);
-    }
-
-    private static String newName(String group) {
-        return GROUPS.getOrDefault(group, group);
+        return converted.files(locale);
     }
 
     /**
-     * Renames variables, unless a host has both names or a copied file has the old one: Ansible takes the value of the old
-     * name then, wherever it stands.
+     * Confirms the comparison with Ansible: it must read both the original and the result as Jangada does.
+     *
+     * @param python the interpreter of a Python environment that has Ansible
+     * @param place the file or directory of the original
+     * @return the differences; empty if Ansible cannot read the original, which an import may be meant to repair
+     * @throws Problem if Ansible can read the original, and not the result
      */
-    private void variables() {
-        VARIABLES.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(names -> {
-            String old = names.getKey();
-            boolean isMixed = copied.mention(old)
-                    || inventory.ansible().hosts().stream()
-                            .map(host -> inventory.ansible().variables(host).names())
-                            .anyMatch(known -> known.contains(old) && known.contains(names.getValue()));
-            var places = new ArrayList<String>();
-            if (!isMixed) {
-                rename(all.path("vars"), names, "all", places);
-                all.path("hosts").properties().forEach(host -> rename(host.getValue(), names, host.getKey(), places));
-                all.path(CHILDREN)
-                        .properties()
-                        .forEach(group -> rename(group.getValue().path("vars"), names, group.getKey(), places));
-            }
-            if (!places.isEmpty()) {
-                changes.add(LocalizedMessage.of(
-                        PlanMessage.RENAMED_VARIABLE, old, names.getValue(), String.join(", ", places)));
-            }
-        });
-    }
-
-    private static void rename(JsonNode variables, Map.Entry<String, String> names, String place, List<String> places) {
-        if (variables instanceof ObjectNode fields && fields.has(names.getKey())) {
-            // The order of the others stays.
-            var copy = new LinkedHashMap<String, JsonNode>();
-            fields.properties()
-                    .forEach(field -> copy.put(
-                            field.getKey().equals(names.getKey()) ? names.getValue() : field.getKey(),
-                            field.getValue()));
-            fields.removeAll();
-            fields.setAll(copy);
-            places.add(place);
-        }
-    }
-
-    private void addresses() {
-        var added = new LinkedHashMap<String, List<String>>();
-        List<String> members = inventory.ansible().groups().getOrDefault("etcd", List.of());
-        for (String host : inventory.names()) {
-            HostVariables variables = inventory.ansible().variables(host);
-            ObjectNode fields = (ObjectNode) all.path("hosts").path(host);
-            Optional<String> ip = text(variables, "ip");
-            if (!variables.names().contains("ip")) {
-                ip = text(variables, "ansible_host", "ansible_ssh_host")
-                        .filter(address -> AddressRange.address(address)
-                                .filter(PrivateNetworks::contain)
-                                .isPresent());
-                ip.ifPresent(address -> add(fields, "ip", address, host, added));
-            }
-            if (!variables.names().contains("access_ip")) {
-                ip.ifPresent(address -> add(fields, "access_ip", address, host, added));
-            }
-            int member = members.indexOf(host) + 1;
-            if (member > 0 && !variables.names().contains("etcd_member_name")) {
-                add(fields, "etcd_member_name", "etcd" + member, host, added);
-            }
-        }
-        added.forEach((name, hosts) ->
-                changes.add(LocalizedMessage.of(PlanMessage.ADDED_VARIABLE, name, String.join(", ", hosts))));
-    }
-
-    private static Optional<String> text(HostVariables variables, String... names) {
-        try {
-            return variables.text(names);
-        } catch (Problem onlyAnsibleKnows) {
+    public Optional<List<Finding>> compareWithAnsible(Path python, Path place, Passwords passwords) {
+        if (!unreadFiles.isEmpty() || !original.ansible().misreadFiles().isEmpty()) {
             return Optional.empty();
         }
+        BiFunction<KubesprayInventory, Path, List<Finding>> compare = (inventory, path) -> InventoryComparison.of(
+                inventory.ansible(),
+                ListedInventory.read(python, Optional.empty(), path, passwords, Map.of()),
+                _ -> true);
+        var findings = new LinkedHashSet<Finding>();
+        try {
+            findings.addAll(compare.apply(original, place));
+        } catch (Problem unreadable) {
+            return Optional.empty();
+        }
+        findings.addAll(StagedInventory.read(files(Locale.ENGLISH), vault, compare));
+        return Optional.of(List.copyOf(findings));
     }
 
-    private static void add(
-            ObjectNode fields, String name, String value, String host, Map<String, List<String>> added) {
-        fields.put(name, value);
-        added.computeIfAbsent(name, _ -> new ArrayList<>()).add(host);
+    /** The first conversion that keeps all roles. Child groups are used only if they are known to change no value. */
+    private ConvertedInventory convert(CopiedVariables copied) {
+        var withChildren = new ConvertedInventory(original, copied, NodeGroup.CHILD_GROUPS);
+        var withHosts = new ConvertedInventory(original, copied, NodeGroup.HOSTS);
+        ImportDifferences ofHosts = ImportDifferences.of(original, withHosts, vault);
+        if (!ofHosts.roles().isEmpty()) {
+            return new ConvertedInventory(original, copied, NodeGroup.UNCHANGED);
+        }
+        try {
+            return unreadFiles.isEmpty()
+                            && ImportDifferences.of(original, withChildren, vault)
+                                    .equals(ofHosts)
+                    ? withChildren
+                    : withHosts;
+        } catch (Problem groupLoop) {
+            return withHosts;
+        }
+    }
+
+    /** Restores the values that new group names would change, and names what remains. */
+    private void keepValues() {
+        ImportDifferences.of(original, converted, vault).values().forEach((name, hosts) -> {
+            var kept = new ArrayList<String>();
+            for (String host : hosts) {
+                HostVariables variables = original.variables(host);
+                // A value from an encrypted file must not be written in clear text.
+                variables
+                        .value(name)
+                        .filter(_ -> variables
+                                .origin(name)
+                                .filter(HostVariables.Origin::isEncrypted)
+                                .isEmpty())
+                        .ifPresent(value -> {
+                            converted.pin(host, name, value);
+                            kept.add(host);
+                        });
+            }
+            if (!kept.isEmpty()) {
+                changes.add(LocalizedMessage.of(PlanMessage.KEPT_VALUE, name, String.join(", ", kept)));
+            }
+        });
+        ImportDifferences remaining = ImportDifferences.of(original, converted, vault);
+        remaining
+                .roles()
+                .forEach(role -> changes.add(LocalizedMessage.of(
+                        PlanMessage.CHANGED_ROLE, role.word(), String.join(", ", original.names(role)))));
+        remaining
+                .values()
+                .forEach((name, hosts) ->
+                        changes.add(LocalizedMessage.of(PlanMessage.CHANGED_VALUE, name, String.join(", ", hosts))));
     }
 }

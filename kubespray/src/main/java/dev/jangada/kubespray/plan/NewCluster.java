@@ -4,14 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.hosts.inventory.ansible.InventoryYaml;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kubespray.check.ClusterCheck;
+import dev.jangada.kubespray.check.Finding;
+import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.kubespray.plan.Topology.Roles;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.kubespray.variable.KnownVariable;
 import dev.jangada.kubespray.variable.KubesprayVariables;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.settings.NetworkSettings;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,10 +58,55 @@ public record NewCluster(
 
     private static final int COPIES = 5;
 
-    /** Copies the collections. */
+    /** Where Kubespray stores the administrator's kubeconfig, from the directory of the cluster. */
+    private static final String KUBECONFIG = "inventory/artifacts/admin.conf";
+
+    /**
+     * Copies the collections.
+     *
+     * @throws Problem if the topology contradicts a variable
+     */
     public NewCluster {
+        if (topology == Topology.EXTERNAL_ETCD && has(variables, "etcd_deployment_type", "kubeadm")) {
+            throw new Problem(ExitCode.USAGE, PlanMessage.KUBEADM_WITH_EXTERNAL_ETCD);
+        }
         hosts = List.copyOf(hosts);
         variables = Collections.unmodifiableMap(new LinkedHashMap<>(variables));
+    }
+
+    /**
+     * The files of the inventory, by their path from the directory of the cluster.
+     *
+     * @param locale the language of comments
+     */
+    public Map<String, byte[]> files(Locale locale) {
+        var files = new LinkedHashMap<String, byte[]>();
+        files.put(ClusterDirectory.INVENTORY, inventory(locale).getBytes(StandardCharsets.UTF_8));
+        files.put("inventory/group_vars/all.yml", groupVariables(locale).getBytes(StandardCharsets.UTF_8));
+        return files;
+    }
+
+    /** What {@code cluster check} would find in the inventory. The findings name no file, because none exists yet. */
+    public List<Finding> check() {
+        return StagedInventory.read(
+                files(Locale.ENGLISH),
+                AnsibleVault.LOCKED,
+                (inventory, _) ->
+                        ClusterCheck.of(new PlannedCluster(inventory, release), networks, Optional.empty()).stream()
+                                .map(found -> new Finding(
+                                        found.severity(),
+                                        found.host(),
+                                        found.text(),
+                                        found.variable(),
+                                        Optional.empty(),
+                                        false))
+                                .toList());
+    }
+
+    /** The kubeconfig that an install leaves on this machine, from the directory of the cluster; empty if the variables change that. */
+    public Optional<String> kubeconfig() {
+        return Optional.of(KUBECONFIG)
+                .filter(_ -> has(values(), "kubeconfig_localhost", "true") && !variables.containsKey("artifacts_dir"));
     }
 
     /**
@@ -127,6 +179,12 @@ public record NewCluster(
         }
         // With it, the next command can be kubectl, or a backup.
         chosen.putIfAbsent("kubeconfig_localhost", BooleanNode.TRUE);
+        // Without upstream servers, CoreDNS forwards to the hosts' resolv.conf, into which Kubespray would write
+        // CoreDNS itself.
+        if (chosen.getOrDefault("upstream_dns_servers", Json.object()).isEmpty()) {
+            chosen.putIfAbsent("resolvconf_mode", TextNode.valueOf("none"));
+        }
+        chosen.putIfAbsent("sysctl_file_path", TextNode.valueOf("/etc/sysctl.d/99-kubespray.conf"));
         if (has(chosen, "kube_network_plugin", "cilium")) {
             chosen.putIfAbsent("kube_owner", TextNode.valueOf("root"));
         }

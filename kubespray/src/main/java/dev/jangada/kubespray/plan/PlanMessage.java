@@ -36,10 +36,42 @@ public enum PlanMessage implements Message {
     RENAMED_GROUP,
     /** A variable was renamed: old name, new name, hosts or groups. */
     RENAMED_VARIABLE,
-    /** The group k8s_cluster was added: its children. */
+    /** Groups were added to k8s_cluster: groups. */
     ADDED_GROUP,
     /** A variable was added: variable, hosts. */
     ADDED_VARIABLE,
     /** A file of variables was copied under another name: old name, new name. */
     RENAMED_FILE,
+    /** Hosts were added to k8s_cluster: hosts. */
+    ADDED_NODES,
+    /** The variable ip was added: variable, hosts. */
+    ADDED_IP,
+    /** A value was set on hosts to keep it: variable, hosts. */
+    KEPT_VALUE,
+    /** A value could not be kept: variable, hosts. */
+    CHANGED_VALUE,
+    /** A role has other hosts: role, its hosts in the original. */
+    CHANGED_ROLE,
+    /** A template names a renamed group: variable, old name, new name. */
+    USES_OLD_GROUP,
+    /** A variable file that Ansible does not read: file. */
+    UNUSED_FILE,
+    /** An encrypted file was not read: file. */
+    NOT_COMPARED,
+    /** A file or directory was copied for a variable: name, variable. */
+    COPIED,
+    /** A variable refers to something that was not copied: variable, directory of the original. */
+    NOT_COPIED,
+    /** An import has changes, which follow: inventory. */
+    IMPORTED,
+    /** An import has no changes: inventory. */
+    IMPORTED_UNCHANGED,
+    /** Ansible has confirmed an import. */
+    ANSIBLE_AGREES,
+    /** Ansible could not confirm an import. */
+    ANSIBLE_NOT_ASKED,
+    /** A new inventory would have errors, which were printed. */
+    NOT_WRITTEN,
+    /** Contradicting choices. */
+    KUBEADM_WITH_EXTERNAL_ETCD,
 }

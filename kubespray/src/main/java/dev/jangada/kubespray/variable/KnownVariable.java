@@ -15,13 +15,11 @@ public final class KnownVariable {
     private static final String FROM = "from ";
 
     private final String name;
-    private final ValueType type;
     private final JsonNode entry;
 
     KnownVariable(String name, JsonNode entry) {
         this.name = name;
         this.entry = entry;
-        this.type = ValueType.valueOf(entry.get("type").asText().toUpperCase(Locale.ROOT));
     }
 
     /** Its name. */
@@ -29,9 +27,24 @@ public final class KnownVariable {
         return name;
     }
 
-    /** The type of its value. */
-    public ValueType type() {
-        return type;
+    /** The type of its value in a release. */
+    public ValueType type(KubesprayRelease release) {
+        return ValueType.valueOf(at("type", release).orElseThrow().asText().toUpperCase(Locale.ROOT));
+    }
+
+    /** Whether its type is not the same in all releases. */
+    public boolean changesType() {
+        return entry.get("type").isObject();
+    }
+
+    /** The variable whose value it takes by default. */
+    public Optional<String> follows() {
+        return Optional.ofNullable(entry.get("follows")).map(JsonNode::asText);
+    }
+
+    /** The conditions under which Kubespray uses the value; a missing node if it always does. */
+    public JsonNode usedWith() {
+        return entry.path("usedWith");
     }
 
     /** What it means, in a sentence. */
@@ -63,7 +76,12 @@ public final class KnownVariable {
 
     /** Whether a running cluster keeps its value. */
     public boolean isFixed() {
-        return entry.path("fixed").asBoolean();
+        return entry.path("fixed").asBoolean() || isAdditive();
+    }
+
+    /** Whether a running cluster survives that it is switched on, or that its list grows, and not the reverse. */
+    public boolean isAdditive() {
+        return entry.path("fixed").asText().equals("additive");
     }
 
     /** Whether it must have the same value on all hosts. */

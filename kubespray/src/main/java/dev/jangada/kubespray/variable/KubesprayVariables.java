@@ -3,14 +3,18 @@ package dev.jangada.kubespray.variable;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.SpellingSuggestion;
 import dev.jangada.kubespray.Tables;
-import dev.jangada.kubespray.release.KubesprayReleases;
-import dev.jangada.kubespray.release.VersionNumber;
+import dev.jangada.kubespray.release.KubesprayRelease;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,7 +22,28 @@ import java.util.stream.Stream;
 public final class KubesprayVariables {
 
     private static final Map<String, KnownVariable> KNOWN = known();
-    private static final Map<String, VersionNumber> NAMES = names();
+    private static final Map<String, VariableName> NAMES = names();
+
+    /** The variables outside the table that decide where Ansible connects, and which addresses and names a host gets. */
+    private static final List<String> HOST_VARIABLES = List.of(
+            "ansible_host",
+            "ansible_ssh_host",
+            "ansible_port",
+            "ansible_ssh_port",
+            "ansible_user",
+            "ansible_ssh_user",
+            "ansible_connection",
+            "ansible_ssh_common_args",
+            "ansible_ssh_extra_args",
+            "ip",
+            "access_ip",
+            "ip6",
+            "access_ip6",
+            "etcd_member_name",
+            "etcd_kubeadm_enabled",
+            "kube_override_hostname",
+            "upgrade_node_confirm",
+            "upgrade_node_post_upgrade_confirm");
 
     private KubesprayVariables() {}
 
@@ -32,20 +57,38 @@ public final class KubesprayVariables {
         return Optional.ofNullable(KNOWN.get(name));
     }
 
+    /** The variables on which Jangada bases its checks and plans. Ansible must see the same values for them. */
+    public static Set<String> reliedOn() {
+        var names = new LinkedHashSet<>(HOST_VARIABLES);
+        names.addAll(KNOWN.keySet());
+        return names;
+    }
+
     /**
-     * The last minor release that has a variable, of all that Kubespray has.
+     * The releases that read a variable.
      *
-     * @return empty if no release has it: it is the user's own, or a mistake
+     * @return empty if Kubespray never had the name: it is the user's own, or a mistake
      */
-    public static Optional<VersionNumber> lastRelease(String name) {
+    public static Optional<VariableName> name(String name) {
         return Optional.ofNullable(NAMES.get(name));
     }
 
-    /** The variable that is most likely meant by a name that Kubespray does not have. */
-    public static Optional<String> suggestion(String name) {
+    /** The variable of a release that is most likely meant by a name that Kubespray does not have. */
+    public static Optional<String> suggestion(String name, KubesprayRelease release) {
+        String usual = name.toLowerCase(Locale.ROOT).replace('-', '_');
+        Predicate<String> isRead =
+                known -> name(known).filter(found -> found.isReadBy(release)).isPresent();
+        if (isRead.test(usual)) {
+            return Optional.of(usual);
+        }
         return Stream.of(KNOWN.keySet(), NAMES.keySet())
                 .flatMap(names ->
-                        SpellingSuggestion.of(name, names.stream().filter(known -> isSimilar(name, known))).stream())
+                        SpellingSuggestion.of(
+                                usual,
+                                names.stream()
+                                        .filter(known -> isSimilar(usual, known))
+                                        .filter(isRead))
+                                .stream())
                 .findFirst();
     }
 
@@ -77,22 +120,17 @@ public final class KubesprayVariables {
         return Collections.unmodifiableMap(known);
     }
 
-    private static Map<String, VersionNumber> names() {
-        VersionNumber newest = KubesprayReleases.newest().version().minor();
-        var names = new HashMap<String, VersionNumber>();
+    private static Map<String, VariableName> names() {
+        var names = new HashMap<String, VariableName>();
         Tables.text(KubesprayVariables.class, "names.txt")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
-                .forEach(line -> {
-                    String[] words = line.split(" ", 2);
-                    names.put(
-                            words[0],
-                            words.length == 1
-                                    ? newest
-                                    : VersionNumber.of(words[1]).orElseThrow());
-                });
+                .map(line -> List.of(line.split(" ", -1)))
+                .forEach(words -> names.put(words.getFirst(), VariableName.parse(words.subList(1, words.size()))));
         // The generated list leaves out names of a single word.
-        KNOWN.keySet().forEach(name -> names.putIfAbsent(name, newest));
+        KNOWN.keySet().stream()
+                .filter(name -> !name.contains("_"))
+                .forEach(name -> names.put(name, VariableName.ALWAYS));
         return names;
     }
 }

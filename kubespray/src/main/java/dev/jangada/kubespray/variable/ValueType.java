@@ -22,6 +22,8 @@ public enum ValueType {
     MAP,
     /** An absolute path. */
     PATH,
+    /** A value whose form is not checked. */
+    ANY,
     /** Any text. */
     TEXT,
 }

@@ -1,6 +1,6 @@
 /**
  * The variables of Kubespray: which names exist, and for those that administrators review, meaning, type and default.
- * Their tables are {@code variables.yaml} and {@code names.txt}.
+ * Their tables are {@code variables.yaml}, {@code names.txt} and {@code versions.yaml}.
  */
 @NullMarked
 package dev.jangada.kubespray.variable;

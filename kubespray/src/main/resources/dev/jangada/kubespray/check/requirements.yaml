@@ -2,10 +2,13 @@
 #
 #   severity      error: an install would fail or do harm; warning; note
 #   when, require a value or several; "set" is any value in the inventory
+#   hosts         where Kubespray reads the variables: controlPlane, etcd, or by default all nodes. Each of these hosts is checked
+#   assertion     true: only a warning with ignore_assert_errors, because Kubespray then skips its check and ignores the value
 #   from, until   the first and the last minor release of Kubespray for which the rule holds
 #   en, pt        what is wrong, and what to do
 
 etcd-in-docker:
+  hosts: etcd
   severity: error
   when: {etcd_deployment_type: docker}
   require: {container_manager: docker}
@@ -46,6 +49,7 @@ gvisor-without-containerd:
   - O gVisor só funciona com o containerd.
   - Defina container_manager como containerd, ou gvisor_enabled como false.
 renewal-with-external-ca:
+  hosts: controlPlane
   severity: error
   when: {kube_external_ca_mode: true}
   require: {auto_renew_certificates: false}
@@ -96,6 +100,7 @@ calico-apiserver-with-etcd:
   - O servidor da API do Calico só funciona se o Calico guardar seus dados na API do Kubernetes.
   - Defina calico_datastore como kdd, ou calico_apiserver_enabled como false.
 metallb-without-strict-arp:
+  hosts: controlPlane
   severity: error
   when: {metallb_enabled: true, kube_proxy_mode: ipvs}
   require: {kube_proxy_strict_arp: true}
@@ -106,6 +111,7 @@ metallb-without-strict-arp:
   - O MetalLB precisa de hosts que respondam ARP só para seus próprios endereços.
   - Defina kube_proxy_strict_arp como true.
 kube-vip-without-strict-arp:
+  hosts: controlPlane
   severity: error
   when: {kube_vip_enabled: true, kube_vip_arp_enabled: true, kube_proxy_mode: ipvs}
   require: {kube_proxy_strict_arp: true}
@@ -136,6 +142,7 @@ no-network-plugin:
   - O Kubespray não instala nenhum plugin de rede, e os nós ficam NotReady até você instalar um.
   - Escolha um plugin com kube_network_plugin, ou instale um logo depois do Kubespray.
 certificates-not-renewed:
+  hosts: controlPlane
   severity: warning
   when: {auto_renew_certificates: false, kube_external_ca_mode: false}
   en:
@@ -145,6 +152,7 @@ certificates-not-renewed:
   - Nada renova os certificados do control plane. Eles vencem um ano após a instalação, e o cluster deixa de aceitar alterações.
   - Defina auto_renew_certificates como true.
 etcd-copies-without-limit:
+  hosts: etcd
   severity: warning
   when: {etcd_deployment_type: [host, docker], etcd_backup_retention_count: -1}
   en:
@@ -153,6 +161,48 @@ etcd-copies-without-limit:
   pt:
   - Cada execução do Kubespray deixa uma cópia dos dados do etcd em cada host do etcd, e nenhuma é apagada, até o disco encher.
   - Defina etcd_backup_retention_count como o número de cópias a manter, por exemplo 5.
+dns-loop:
+  severity: warning
+  hosts: controlPlane
+  when: {dns_mode: [coredns, coredns_dual], resolvconf_mode: host_resolvconf}
+  require: {upstream_dns_servers: set}
+  en:
+  - upstream_dns_servers is not set, and Kubespray writes the cluster DNS address into the resolver configuration of the hosts. CoreDNS can then forward queries to itself and crash when its Pods are recreated, for example after a reboot.
+  - Set upstream_dns_servers to your DNS servers. For a new cluster, you can set resolvconf_mode to none instead.
+  pt:
+  - upstream_dns_servers não está definida, e o Kubespray grava o endereço do DNS do cluster na configuração de DNS dos hosts. O CoreDNS pode então encaminhar consultas para si mesmo e falhar quando seus Pods forem recriados, por exemplo após um reboot.
+  - Defina upstream_dns_servers com os seus servidores DNS. Em um cluster novo, você também pode definir resolvconf_mode como none.
+docker-dns-without-docker:
+  severity: warning
+  when: {resolvconf_mode: docker_dns}
+  require: {container_manager: docker}
+  en:
+  - resolvconf_mode is docker_dns, which has no effect without Docker. Hosts and hostNetwork Pods cannot resolve the names of Services.
+  - Set resolvconf_mode to none, or to host_resolvconf together with upstream_dns_servers.
+  pt:
+  - resolvconf_mode é docker_dns, que não tem efeito sem o Docker. Hosts e Pods com hostNetwork não resolvem os nomes dos Services.
+  - Defina resolvconf_mode como none, ou como host_resolvconf junto com upstream_dns_servers.
+anonymous-auth-disabled:
+  severity: error
+  hosts: controlPlane
+  when: {kube_apiserver_use_authentication_config_file: false, kube_api_anonymous_auth: false}
+  en:
+  - kube_api_anonymous_auth is false. The health probes of the API server then fail with 401, and other nodes cannot join.
+  - Remove the variable. RBAC limits anonymous requests to health and discovery endpoints.
+  pt:
+  - kube_api_anonymous_auth é false. As probes do servidor da API passam a falhar com 401, e outros nós não conseguem entrar no cluster.
+  - Remova a variável. O RBAC limita as requisições anônimas aos endpoints de saúde e de descoberta.
+cilium-kube-proxy-mode:
+  severity: error
+  from: '2.28'
+  hosts: controlPlane
+  when: {kube_network_plugin: cilium, cilium_kube_proxy_replacement: [strict, partial, probe, disabled]}
+  en:
+  - cilium_kube_proxy_replacement has a value of older Cilium versions. The version that Kubespray installs accepts only true or false.
+  - Write true instead of strict, and false instead of the other values.
+  pt:
+  - cilium_kube_proxy_replacement tem um valor de versões antigas do Cilium. A versão que o Kubespray instala só aceita true ou false.
+  - Use true no lugar de strict, e false no lugar dos outros valores.
 checks-switched-off:
   severity: warning
   when: {ignore_assert_errors: true}
@@ -184,22 +234,24 @@ removed-etcd-kubeadm-enabled:
   - O Kubespray recusa inventários com etcd_kubeadm_enabled.
   - Remova a variável e defina etcd_deployment_type como kubeadm se ela era true.
 removed-ipip:
+  assertion: true
   severity: error
   when: {kube_network_plugin: calico, ipip: set}
   en:
-  - Kubespray refuses inventories with ipip.
+  - ipip has no effect, and Kubespray refuses it unless its checks are switched off.
   - Use calico_ipip_mode instead.
   pt:
-  - O Kubespray recusa inventários com ipip.
+  - ipip não tem efeito, e o Kubespray a recusa, a menos que as verificações dele estejam desativadas.
   - Use calico_ipip_mode no lugar.
 removed-ipip-mode:
+  assertion: true
   severity: error
   when: {kube_network_plugin: calico, ipip_mode: set}
   en:
-  - Kubespray refuses inventories with ipip_mode.
+  - ipip_mode has no effect, and Kubespray refuses it unless its checks are switched off.
   - Use calico_ipip_mode instead.
   pt:
-  - O Kubespray recusa inventários com ipip_mode.
+  - ipip_mode não tem efeito, e o Kubespray a recusa, a menos que as verificações dele estejam desativadas.
   - Use calico_ipip_mode no lugar.
 deprecated-dual-stack:
   severity: warning
@@ -212,6 +264,7 @@ deprecated-dual-stack:
   - enable_dual_stack_networks foi substituída, e uma versão futura do Kubespray vai ignorá-la.
   - Use ipv4_stack e ipv6_stack no lugar.
 removed-calcio:
+  assertion: true
   severity: error
   when: {kube_network_plugin: calico, calcio_ipam_autoallocateblocks: set}
   en:

@@ -1,12 +1,14 @@
 # The variables of Kubespray that administrators review: what each means, its type, and its default.
 #
-#   type      boolean, number, text, path, version, address, network, network6, choice, list, map
+#   type      boolean, number, text, path, version, address, network, network6, choice, list, map, any; may depend on the release
 #   strict    Kubespray refuses a text such as "true" for this boolean
 #   values    of a choice; may depend on the release, as a default may: the last "from" that is not newer counts
 #   default   what applies if the inventory does not set it; missing if that depends on other variables
+#   follows   the variable whose value is its default
+#   usedWith  the values of other variables with which Kubespray uses it. Otherwise, a wrong value is only a warning
 #   since     the first minor release that has it; removed: the first that has it no longer
 #   cluster   false: hosts can have different values
-#   fixed     true: a running cluster keeps its value
+#   fixed     true: a running cluster keeps its value; additive: it may be switched on or grow, and not the reverse
 #   en, pt    what it means, in a sentence. It becomes the comment in generated group_vars
 #
 # kubespray/releases/generate compares the defaults with Kubespray.
@@ -22,6 +24,12 @@ cluster_name:
   default: cluster.local
   en: DNS domain of the cluster, in which services have their names. It cannot be changed later.
   pt: Domínio DNS do cluster, no qual os serviços têm seus nomes. Não pode ser alterado depois.
+dns_domain:
+  fixed: true
+  type: text
+  follows: cluster_name
+  en: DNS domain of Services, if it differs from cluster_name. It cannot be changed later.
+  pt: Domínio DNS dos Services, se for diferente de cluster_name. Não pode ser alterado depois.
 container_manager:
   fixed: true
   type: choice
@@ -29,18 +37,63 @@ container_manager:
   default: containerd
   en: Container runtime.
   pt: Runtime de contêineres.
+containerd_version:
+  type: version
+  cluster: false
+  usedWith: {container_manager: containerd}
+  en: Version of containerd.
+  pt: Versão do containerd.
+crio_version:
+  type: version
+  cluster: false
+  usedWith: {container_manager: crio}
+  en: Version of CRI-O.
+  pt: Versão do CRI-O.
+runc_version:
+  type: version
+  cluster: false
+  usedWith: {container_manager: containerd}
+  en: Version of runc.
+  pt: Versão do runc.
 kubelet_max_pods:
   type: number
   default: 110
   cluster: false
   en: Maximum number of pods on a node.
   pt: Número máximo de pods em um nó.
+kubelet_custom_flags:
+  type: {from 2.23: any, from 2.27: list}
+  cluster: false
+  en: Additional kubelet flags, as a list with one flag per item.
+  pt: Flags adicionais do kubelet, em uma lista com uma flag por item.
+node_taints:
+  type: list
+  cluster: false
+  en: Taints of a node, as a list of key=value:effect.
+  pt: Taints de um nó, em uma lista de chave=valor:efeito.
+node_labels:
+  type: map
+  cluster: false
+  en: Labels of a node, as a map of names to values.
+  pt: Labels de um nó, em um mapa de nomes para valores.
+kubeadm_patches:
+  type: {from 2.23: map, from 2.27: list}
+  cluster: false
+  en: Patches that kubeadm applies. Since Kubespray 2.27, a list of items with target and patch; before, a map with enabled and source_dir.
+  pt: Patches que o kubeadm aplica. A partir do Kubespray 2.27, uma lista de itens com target e patch; antes, um mapa com enabled e source_dir.
+kube_config_dir:
+  fixed: true
+  type: path
+  default: /etc/kubernetes
+  en: Directory of the Kubernetes configuration and certificates on the hosts.
+  pt: Diretório da configuração e dos certificados do Kubernetes nos hosts.
 kube_owner:
   type: text
   default: kube
   en: System user that owns the files of Kubernetes on the hosts.
   pt: Usuário do sistema dono dos arquivos do Kubernetes nos hosts.
 kube_apiserver_port:
+  fixed: true
   type: number
   default: 6443
   en: Port of the API server.
@@ -50,16 +103,42 @@ kube_apiserver_node_port_range:
   default: 30000-32767
   en: Ports for services of type NodePort.
   pt: Portas para serviços do tipo NodePort.
+kube_api_anonymous_auth:
+  type: boolean
+  default: true
+  en: The API server accepts anonymous requests. Its health probes and kubeadm join need them.
+  pt: O servidor da API aceita requisições anônimas. As probes dele e o kubeadm join precisam delas.
+kube_apiserver_use_authentication_config_file:
+  type: boolean
+  default: false
+  since: '2.31'
+  en: Configure authentication with an AuthenticationConfiguration file.
+  pt: Configurar a autenticação com um arquivo AuthenticationConfiguration.
 authorization_modes:
   type: list
   default: [Node, RBAC]
   en: Authorization modes of the API server.
   pt: Modos de autorização do servidor da API.
 kube_encrypt_secret_data:
+  fixed: additive
   type: boolean
   default: false
   en: Encrypt Secrets in etcd. The key is in the inventory's directory credentials and on the control plane; without it, a backup of etcd cannot be read.
   pt: Criptografar os Secrets no etcd. A chave fica no diretório credentials do inventário e no control plane; sem ela, um backup do etcd não pode ser lido.
+kube_encryption_algorithm:
+  fixed: true
+  type: text
+  default: secretbox
+  usedWith: {kube_encrypt_secret_data: true}
+  en: Provider that encrypts Secrets in etcd. It cannot be changed later.
+  pt: Provedor que criptografa os Secrets no etcd. Não pode ser alterado depois.
+kube_encryption_resources:
+  fixed: additive
+  type: list
+  default: [secrets]
+  usedWith: {kube_encrypt_secret_data: true}
+  en: Resources that are encrypted in etcd.
+  pt: Recursos que são criptografados no etcd.
 kubernetes_audit:
   type: boolean
   default: false
@@ -130,48 +209,58 @@ kube_network_plugin_multus:
   en: Install Multus, with which pods can have several network interfaces.
   pt: Instalar o Multus, com o qual pods podem ter várias interfaces de rede.
 kube_pods_subnet:
+  usedWith: {ipv4_stack: true}
   fixed: true
   type: network
   default: 10.233.64.0/18
   en: Addresses of pods. No other network that hosts or pods talk to may use them. They cannot be changed later.
   pt: Endereços dos pods. Nenhuma outra rede com a qual hosts ou pods falam pode usá-los. Não podem ser alterados depois.
 kube_service_addresses:
+  usedWith: {ipv4_stack: true}
   fixed: true
   type: network
   default: 10.233.0.0/18
   en: Addresses of services. They exist only inside the cluster, and no other network that hosts or pods talk to may use them. They cannot be changed later.
   pt: Endereços dos serviços. Só existem dentro do cluster, e nenhuma outra rede com a qual hosts ou pods falam pode usá-los. Não podem ser alterados depois.
 kube_network_node_prefix:
+  usedWith: {ipv4_stack: true}
   fixed: true
   type: number
   default: 24
   en: Size of the part of the pod network that each node gets, as a prefix length; 24 is 254 addresses. Calico does not use it.
   pt: Tamanho da parte da rede de pods que cada nó recebe, como comprimento de prefixo; 24 são 254 endereços. O Calico não a usa.
 ipv4_stack:
+  fixed: additive
   type: boolean
   default: true
   since: '2.28'
   en: Pods and services have IPv4 addresses.
   pt: Pods e serviços têm endereços IPv4.
 ipv6_stack:
+  follows: enable_dual_stack_networks
+  fixed: additive
   type: boolean
   default: false
   since: '2.28'
   en: Pods and services have IPv6 addresses.
   pt: Pods e serviços têm endereços IPv6.
 kube_pods_subnet_ipv6:
+  usedWith: {ipv6_stack: true}
   fixed: true
   type: network6
   default: fd85:ee78:d8a6:8607::1:0000/112
   en: IPv6 addresses of pods.
   pt: Endereços IPv6 dos pods.
 kube_service_addresses_ipv6:
+  usedWith: {ipv6_stack: true}
   fixed: true
   type: network6
   default: fd85:ee78:d8a6:8607::1000/116
   en: IPv6 addresses of services.
   pt: Endereços IPv6 dos serviços.
 kube_network_node_prefix_ipv6:
+  usedWith: {ipv6_stack: true}
+  fixed: true
   type: number
   default: 120
   en: Size of the part of the IPv6 pod network that each node gets, as a prefix length.
@@ -189,62 +278,169 @@ kube_proxy_strict_arp:
   default: false
   en: Hosts answer ARP only for their own addresses. MetalLB and kube-vip need this with ipvs.
   pt: Os hosts respondem ARP só para seus próprios endereços. O MetalLB e o kube-vip precisam disso com ipvs.
+cni_version:
+  type: version
+  cluster: false
+  en: Version of the standard CNI plugins.
+  pt: Versão dos plugins CNI padrão.
+calico_version:
+  type: version
+  usedWith: {kube_network_plugin: calico}
+  en: Version of Calico.
+  pt: Versão do Calico.
+calico_pool_cidr:
+  fixed: true
+  type: network
+  follows: kube_pods_subnet
+  usedWith: {kube_network_plugin: calico}
+  en: Part of the Pod network that the default IP pool of Calico uses.
+  pt: Parte da rede de Pods usada pelo pool de IPs padrão do Calico.
+calico_pool_cidr_ipv6:
+  fixed: true
+  type: network6
+  follows: kube_pods_subnet_ipv6
+  usedWith: {kube_network_plugin: calico, ipv6_stack: true}
+  en: Part of the IPv6 Pod network that the default IP pool of Calico uses.
+  pt: Parte da rede IPv6 de Pods usada pelo pool de IPs padrão do Calico.
 calico_ipip_mode:
+  usedWith: {kube_network_plugin: calico}
+  fixed: true
   type: choice
   values: [Always, CrossSubnet, Never]
   default: Never
   en: When Calico packs traffic between nodes into IP-in-IP.
   pt: Quando o Calico encapsula em IP-in-IP o tráfego entre nós.
 calico_vxlan_mode:
+  usedWith: {kube_network_plugin: calico}
+  fixed: true
   type: choice
   values: [Always, CrossSubnet, Never]
   default: Always
   en: When Calico packs traffic between nodes into VXLAN. With CrossSubnet, nodes in the same network exchange it without.
   pt: Quando o Calico encapsula em VXLAN o tráfego entre nós. Com CrossSubnet, nós da mesma rede trocam tráfego sem VXLAN.
+calico_vxlan_port:
+  type: number
+  default: 4789
+  usedWith: {kube_network_plugin: calico}
+  en: UDP port of VXLAN in Calico.
+  pt: Porta UDP do VXLAN no Calico.
+calico_bgp_listen_port:
+  type: number
+  default: 179
+  usedWith: {kube_network_plugin: calico}
+  en: TCP port of BGP in Calico.
+  pt: Porta TCP do BGP no Calico.
+calico_wireguard_enabled:
+  type: boolean
+  default: false
+  usedWith: {kube_network_plugin: calico}
+  en: Calico encrypts traffic between nodes with WireGuard.
+  pt: O Calico criptografa o tráfego entre nós com WireGuard.
 calico_network_backend:
+  usedWith: {kube_network_plugin: calico}
   type: choice
   values: [bird, vxlan, none]
   default: vxlan
   en: How Calico announces routes. bird speaks BGP, with the other nodes or with your routers.
   pt: Como o Calico anuncia rotas. O bird fala BGP, com os outros nós ou com seus roteadores.
 calico_pool_blocksize:
+  usedWith: {kube_network_plugin: calico}
   fixed: true
   type: number
   default: 26
   en: Size of the blocks of pod addresses that Calico gives to nodes, as a prefix length. It cannot be changed later.
   pt: Tamanho dos blocos de endereços de pods que o Calico dá aos nós, como comprimento de prefixo. Não pode ser alterado depois.
 calico_datastore:
+  usedWith: {kube_network_plugin: calico}
+  fixed: true
   type: choice
   values: [kdd, etcd]
   default: kdd
   en: Where Calico keeps its data. kdd is the Kubernetes API.
   pt: Onde o Calico guarda seus dados. kdd é a API do Kubernetes.
 calico_mtu:
+  usedWith: {kube_network_plugin: calico}
   type: number
   en: MTU of the network between the hosts, if Calico does not detect it.
   pt: MTU da rede entre os hosts, se o Calico não a detectar.
 peer_with_router:
+  usedWith: {kube_network_plugin: calico}
   type: boolean
   default: false
   cluster: false
   en: Calico exchanges routes with your routers over BGP.
   pt: O Calico troca rotas com seus roteadores por BGP.
 calico_apiserver_enabled:
+  usedWith: {kube_network_plugin: calico}
   type: boolean
   default: false
   en: Let kubectl change the settings of Calico.
   pt: Permitir que o kubectl altere as configurações do Calico.
 typha_enabled:
+  usedWith: {kube_network_plugin: calico}
   type: boolean
   default: false
   en: Install Typha, which Calico needs in clusters of more than about 50 nodes.
   pt: Instalar o Typha, de que o Calico precisa em clusters com mais de uns 50 nós.
 nat_outgoing:
+  usedWith: {kube_network_plugin: calico}
   type: boolean
   default: true
   en: Connections of pods to other networks come from the address of their host.
   pt: As conexões dos pods com outras redes vêm do endereço do host deles.
+cilium_tunnel_mode:
+  type: text
+  default: vxlan
+  usedWith: {kube_network_plugin: cilium}
+  en: How Cilium encapsulates traffic between nodes, with vxlan, geneve or disabled.
+  pt: Como o Cilium encapsula o tráfego entre nós, com vxlan, geneve ou disabled.
+cilium_identity_allocation_mode:
+  fixed: true
+  type: choice
+  values: [crd, kvstore]
+  default: {from 2.23: kvstore, from 2.28: crd}
+  usedWith: {kube_network_plugin: cilium}
+  en: Where Cilium stores identities. kvstore is etcd.
+  pt: Onde o Cilium guarda as identidades. kvstore é o etcd.
+cilium_encryption_enabled:
+  type: boolean
+  default: false
+  usedWith: {kube_network_plugin: cilium}
+  en: Cilium encrypts traffic between nodes.
+  pt: O Cilium criptografa o tráfego entre nós.
+cilium_encryption_type:
+  type: choice
+  values: [ipsec, wireguard]
+  default: ipsec
+  usedWith: {kube_network_plugin: cilium, cilium_encryption_enabled: true}
+  en: How Cilium encrypts traffic.
+  pt: Como o Cilium criptografa o tráfego.
+cilium_enable_hubble:
+  type: boolean
+  default: false
+  usedWith: {kube_network_plugin: cilium}
+  en: Install Hubble, which shows network flows.
+  pt: Instalar o Hubble, que mostra os fluxos de rede.
+cilium_hubble_metrics:
+  type: {from 2.23: any, from 2.28: list}
+  usedWith: {kube_network_plugin: cilium, cilium_enable_hubble: true}
+  en: Hubble metrics to enable, as a list.
+  pt: Métricas do Hubble a ativar, em uma lista.
+flannel_vxlan_port:
+  type: number
+  default: 8472
+  usedWith: {kube_network_plugin: flannel}
+  en: UDP port of VXLAN in Flannel.
+  pt: Porta UDP do VXLAN no Flannel.
+kube_ovn_tunnel_type:
+  type: text
+  default: geneve
+  usedWith: {kube_network_plugin: kube-ovn}
+  en: How Kube-OVN encapsulates traffic between nodes.
+  pt: Como o Kube-OVN encapsula o tráfego entre nós.
 flannel_backend_type:
+  usedWith: {kube_network_plugin: flannel}
+  fixed: true
   type: choice
   values: [vxlan, host-gw, wireguard]
   default: vxlan
@@ -259,7 +455,13 @@ etcd_deployment_type:
   default: host
   en: How etcd runs. host is a systemd service, kubeadm a static pod on each control plane host. It cannot be changed later.
   pt: Como o etcd é executado. host é um serviço do systemd, kubeadm um pod estático em cada host do control plane. Não pode ser alterado depois.
+etcd_version:
+  type: version
+  usedWith: {etcd_deployment_type: host}
+  en: Version of etcd. By default, it depends on kube_version.
+  pt: Versão do etcd. Por padrão, depende de kube_version.
 etcd_data_dir:
+  cluster: false
   fixed: true
   type: path
   default: /var/lib/etcd
@@ -282,10 +484,10 @@ etcd_election_timeout:
   en: Milliseconds without a heartbeat after which etcd elects another leader.
   pt: Milissegundos sem heartbeat após os quais o etcd elege outro líder.
 etcd_compaction_retention:
-  type: number
+  type: text
   default: 8
-  en: Hours for which etcd keeps earlier states.
-  pt: Horas durante as quais o etcd guarda estados anteriores.
+  en: How long etcd keeps earlier revisions, in hours or as a duration such as 30m.
+  pt: Por quanto tempo o etcd guarda revisões anteriores, em horas ou como uma duração, por exemplo 30m.
 etcd_snapshot_count:
   type: number
   default:
@@ -347,10 +549,18 @@ kube_vip_enabled:
   en: Install kube-vip, with which the control plane has an address that moves to another host if one fails.
   pt: Instalar o kube-vip, com o qual o control plane tem um endereço que passa para outro host se um falhar.
 kube_vip_address:
+  usedWith: {kube_vip_enabled: true}
   type: address
   en: Address of kube-vip. No host may have it.
   pt: Endereço do kube-vip. Nenhum host pode tê-lo.
+kube_vip_bgp_enabled:
+  type: boolean
+  default: false
+  usedWith: {kube_vip_enabled: true}
+  en: kube-vip announces its address with BGP.
+  pt: O kube-vip anuncia seu endereço por BGP.
 kube_vip_arp_enabled:
+  usedWith: {kube_vip_enabled: true}
   type: boolean
   default: false
   en: kube-vip announces its address with ARP.
@@ -367,14 +577,15 @@ resolvconf_mode:
   type: choice
   values: [host_resolvconf, docker_dns, none]
   default: host_resolvconf
-  en: Whether hosts use the DNS server of the cluster. host_resolvconf changes their /etc/resolv.conf.
-  pt: Se os hosts usam o servidor DNS do cluster. host_resolvconf altera o /etc/resolv.conf deles.
+  en: Whether hosts use the cluster DNS. none leaves their /etc/resolv.conf alone. host_resolvconf changes it, and needs upstream_dns_servers, or CoreDNS forwards queries to itself after a reboot.
+  pt: Se os hosts usam o DNS do cluster. none não altera o /etc/resolv.conf deles. host_resolvconf altera o arquivo e exige upstream_dns_servers, senão o CoreDNS encaminha as consultas para si mesmo após um reboot.
 enable_nodelocaldns:
   type: boolean
   default: true
   en: Each node has a DNS cache of its own.
   pt: Cada nó tem seu próprio cache de DNS.
 nodelocaldns_ip:
+  usedWith: {enable_nodelocaldns: true}
   type: address
   default: 169.254.25.10
   en: Address of the DNS cache on each node.
@@ -435,14 +646,6 @@ download_always_pull:
   default: false
   en: Pull images even if a host has them.
   pt: Baixar imagens mesmo que um host já as tenha.
-registry_host:
-  type: text
-  en: Your own image registry, for sites without internet access.
-  pt: Seu próprio registro de imagens, para locais sem acesso à internet.
-files_repo:
-  type: text
-  en: Your own HTTP server with the files that Kubespray downloads.
-  pt: Seu próprio servidor HTTP com os arquivos que o Kubespray baixa.
 kube_image_repo:
   type: text
   default: registry.k8s.io
@@ -456,6 +659,11 @@ helm_enabled:
   default: false
   en: Install Helm on the control plane.
   pt: Instalar o Helm no control plane.
+helm_version:
+  type: version
+  usedWith: {helm_enabled: true}
+  en: Version of Helm.
+  pt: Versão do Helm.
 metrics_server_enabled:
   type: boolean
   default: false
@@ -473,6 +681,11 @@ metallb_enabled:
   default: false
   en: Install MetalLB, which gives addresses to services of type LoadBalancer.
   pt: Instalar o MetalLB, que dá endereços a serviços do tipo LoadBalancer.
+metallb_config:
+  type: map
+  usedWith: {metallb_enabled: true}
+  en: Address pools and BGP peers of MetalLB.
+  pt: Pools de endereços e peers BGP do MetalLB.
 cert_manager_enabled:
   type: boolean
   default: false
@@ -506,12 +719,19 @@ override_system_hostname:
   default: true
   en: Set the host name of each host to its name in the inventory.
   pt: Definir o nome de cada host como o nome dele no inventário.
+sysctl_file_path:
+  type: path
+  cluster: false
+  default: /etc/sysctl.d/99-sysctl.conf
+  en: File for the kernel settings of Kubernetes. A reset deletes it. The default is a link to /etc/sysctl.conf on many systems, which is then deleted with your own settings.
+  pt: Arquivo para os parâmetros de kernel do Kubernetes. Um reset o apaga. Em muitos sistemas, o padrão é um link para /etc/sysctl.conf, que então é apagado junto com as suas configurações.
 ntp_enabled:
   type: boolean
   default: false
   en: Install and configure time synchronization.
   pt: Instalar e configurar a sincronização de horário.
 ntp_servers:
+  usedWith: {ntp_enabled: true}
   type: list
   default: [0.pool.ntp.org iburst, 1.pool.ntp.org iburst, 2.pool.ntp.org iburst, 3.pool.ntp.org iburst]
   en: Time servers.
@@ -543,6 +763,7 @@ cloud_provider:
   en: Set to external if a cloud controller manager runs in the cluster.
   pt: Use external se um cloud controller manager for executado no cluster.
 external_cloud_provider:
+  usedWith: {cloud_provider: external}
   type: choice
   values:
     from 2.23: [openstack, vsphere, oci, huaweicloud, hcloud]

@@ -161,7 +161,8 @@ class ClusterCheckTest {
         "duplicate-ssh-address.yaml, 2.31.0, duplicate-address",
         "old-names.ini, 2.31.0, unknown-groups",
         "no-k8s-cluster-2.26.yaml, 2.26.0, no-k8s-cluster",
-        "outside-k8s-cluster.ini, 2.31.0, outside-k8s-cluster",
+        "outside-k8s-cluster.ini, 2.26.0, outside-k8s-cluster",
+        "outside-k8s-cluster.ini, 2.31.0, ",
         "no-control-plane.yaml, 2.31.0, no-control-plane",
     })
     void whatLeadsToOtherHostsIsAlwaysAnError(String file, String release, @Nullable String expected) {

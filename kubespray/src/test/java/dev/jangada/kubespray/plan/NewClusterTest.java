@@ -110,4 +110,14 @@ class NewClusterTest {
     void whatIsNoHostIsAProblem(String text) {
         assertThatThrownBy(() -> NewHost.of(List.of(text))).isInstanceOf(Problem.class);
     }
+
+    @Test
+    void theClusterSurvivesARebootAndAResetSparesSysctlConf() {
+        assertThat(WrittenInventories.cluster(Topology.HA, "2.31.0", SEVEN, "").groupVariables(Locale.ENGLISH))
+                .contains("\nresolvconf_mode: none\n", "\nsysctl_file_path: /etc/sysctl.d/99-kubespray.conf\n");
+        NewCluster withServers =
+                WrittenInventories.cluster(Topology.HA, "2.31.0", SEVEN, "upstream_dns_servers: [10.0.0.1]");
+        assertThat(withServers.groupVariables(Locale.ENGLISH)).doesNotContain("resolvconf_mode");
+        assertThat(withServers.check()).isEmpty();
+    }
 }

@@ -3,7 +3,10 @@ package dev.jangada.kubespray.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.kube.model.yaml.KubeYaml;
+import dev.jangada.kubespray.check.Finding;
+import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.lab.Parts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,9 +40,9 @@ class SameForAnsibleTest {
             written.add(WrittenInventories.write(cluster, folder.resolve(topology.word()), Locale.of("pt", "BR")));
         }
         written.add(ImportedInventoryTest.write(
-                new ImportedInventory(WrittenInventories.read(old), old), folder.resolve("old")));
+                new ImportedInventory(WrittenInventories.read(old), AnsibleVault.LOCKED), folder.resolve("old")));
         written.add(ImportedInventoryTest.write(
-                new ImportedInventory(WrittenInventories.read(vault), vault), folder.resolve("vault")));
+                new ImportedInventory(WrittenInventories.read(vault), AnsibleVault.LOCKED), folder.resolve("vault")));
         written.add(old);
         written.add(vault);
         JsonNode seen = ansible(written);
@@ -84,5 +88,34 @@ class SameForAnsibleTest {
         String results = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(Files.readString(said)).isZero();
         return KubeYaml.readLastOfFields(results);
+    }
+
+    @Test
+    void ansibleConfirmsAnImport() throws IOException {
+        Path script = Files.writeString(
+                folder.resolve("ansible-inventory"),
+                "#!" + Parts.path("ansible-core").resolve("bin/python") + "\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Path python = AnsibleOnPath.python(Map.of("PATH", "/missing:" + folder)).orElseThrow();
+        for (String name : List.of("guide-2017/inventory.cfg", "builder/hosts.yaml")) {
+            Path old = TESTS.resolve("inventories").resolve(name);
+            var imported = new ImportedInventory(WrittenInventories.read(old), AnsibleVault.LOCKED);
+            assertThat(imported.compareWithAnsible(python, old, Passwords.NONE))
+                    .as(name)
+                    .hasValue(List.of());
+        }
+    }
+
+    /** The file changes after Jangada has read it, so the two readers differ. */
+    @Test
+    void aValueThatAnsibleReadsDifferentlyIsReported() throws IOException {
+        String text = "[kube_control_plane]\ncp1 own=%s\n[etcd]\ncp1\n";
+        Path old = Files.writeString(folder.resolve("hosts"), text.formatted("one"));
+        var imported = new ImportedInventory(WrittenInventories.read(old), AnsibleVault.LOCKED);
+        Files.writeString(old, text.formatted("two"));
+        assertThat(imported.compareWithAnsible(Parts.path("ansible-core").resolve("bin/python"), old, Passwords.NONE)
+                        .orElseThrow())
+                .extracting(Finding::id)
+                .containsExactly("ansible-has-other-value");
     }
 }

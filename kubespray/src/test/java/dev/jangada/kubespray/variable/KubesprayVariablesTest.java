@@ -18,10 +18,13 @@ class KubesprayVariablesTest {
         "kube_proxymode, kube_proxy_mode",
         "loadbalancer_apisever, loadbalancer_apiserver",
         "metalb_enabled, metallb_enabled",
+        "Kube_Network_Plugin, kube_network_plugin",
+        "kube-pods-subnet, kube_pods_subnet",
         "helm_enable, helm_enabled"
     })
     void aMisspeltNameGetsTheOneThatIsMeant(String name, String meant) {
-        assertThat(KubesprayVariables.suggestion(name)).hasValue(meant);
+        assertThat(KubesprayVariables.suggestion(name, KubesprayReleases.newest()))
+                .hasValue(meant);
     }
 
     @ParameterizedTest
@@ -36,8 +39,9 @@ class KubesprayVariablesTest {
                 "own_token"
             })
     void aNameOfOnesOwnGetsNone(String name) {
-        assertThat(KubesprayVariables.lastRelease(name)).isEmpty();
-        assertThat(KubesprayVariables.suggestion(name)).isEmpty();
+        assertThat(KubesprayVariables.name(name)).isEmpty();
+        assertThat(KubesprayVariables.suggestion(name, KubesprayReleases.newest()))
+                .isEmpty();
     }
 
     @Test
@@ -47,10 +51,10 @@ class KubesprayVariablesTest {
             assertThat(english).endsWith(".").hasSizeGreaterThan(8);
             assertThat(variable.meaning(Locale.of("pt", "BR"))).endsWith(".").isNotEqualTo(english);
             KubesprayReleases.all().stream().filter(variable::existsIn).forEach(release -> {
-                assertThat(KubesprayVariables.lastRelease(variable.name()))
-                        .as(variable.name())
+                assertThat(KubesprayVariables.name(variable.name()).filter(name -> name.isReadBy(release)))
+                        .as("a role of %s reads %s", release, variable)
                         .isPresent();
-                if (variable.type() == ValueType.CHOICE) {
+                if (variable.type(release) == ValueType.CHOICE) {
                     assertThat(variable.choices(release)).as(variable.name()).isNotEmpty();
                     variable.defaultValue(release)
                             .ifPresent(value ->

@@ -64,7 +64,11 @@ public record HostFinder(UserSetup user, HostOverrides overrides) {
 
     private KubesprayInventory readInventory(Path place) {
         return KubesprayInventory.read(
-                place, user.folders().home(), TrustedWriters.ofThisUser(user.environment()), this::warn);
+                place,
+                user.folders().home(),
+                TrustedWriters.ofThisUser(user.environment()),
+                overrides.vault(),
+                this::warn);
     }
 
     private ClusterHosts read(Path place) {

@@ -1,6 +1,7 @@
 package dev.jangada.sources.access;
 
 import dev.jangada.hosts.inventory.HostValue;
+import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,10 @@ import java.util.Optional;
  * @param inventory a Kubespray inventory
  * @param hostKeys the fingerprints of host keys by the host's name or address, as {@code SHA256:…}
  * @param sudoPassword the password for {@code sudo} on hosts for which the inventory has none
+ * @param vault decrypts the encrypted files and values of the inventory
  */
-public record HostOverrides(Optional<Path> inventory, Map<String, String> hostKeys, HostValue sudoPassword) {
+public record HostOverrides(
+        Optional<Path> inventory, Map<String, String> hostKeys, HostValue sudoPassword, AnsibleVault vault) {
 
     /** Nothing is passed. */
     public static final HostOverrides NONE = new HostOverrides(Optional.empty(), Map.of());
@@ -24,6 +27,6 @@ public record HostOverrides(Optional<Path> inventory, Map<String, String> hostKe
 
     /** Without a password. */
     public HostOverrides(Optional<Path> inventory, Map<String, String> hostKeys) {
-        this(inventory, hostKeys, HostValue.NONE);
+        this(inventory, hostKeys, HostValue.NONE, AnsibleVault.LOCKED);
     }
 }

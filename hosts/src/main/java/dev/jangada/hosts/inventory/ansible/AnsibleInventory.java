@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** An Ansible inventory: its groups and hosts in order, and the variables of each host. */
@@ -21,11 +23,15 @@ public final class AnsibleInventory {
     private final InventoryGraph graph;
     private final VariableFiles files;
     private final InventoryFiles read;
+    private final Path directory;
+    private final Set<Path> unparsable;
 
-    private AnsibleInventory(InventoryGraph graph, VariableFiles files, InventoryFiles read) {
+    private AnsibleInventory(InventoryGraph graph, Path directory, InventoryFiles read, Set<Path> unparsable) {
         this.graph = graph;
-        this.files = files;
+        this.directory = directory;
+        this.files = new VariableFiles(directory, read);
         this.read = read;
+        this.unparsable = unparsable;
     }
 
     /**
@@ -39,13 +45,35 @@ public final class AnsibleInventory {
      * @throws Problem if it cannot be read, is a program, or has a mistake
      */
     public static AnsibleInventory read(Path place, TrustedWriters writers, Consumer<Problem> warnings) {
-        var files = new InventoryFiles(writers, warnings);
+        return read(place, writers, AnsibleVault.LOCKED, warnings);
+    }
+
+    /** Reads an inventory, and decrypts what is encrypted with the password of a vault. */
+    public static AnsibleInventory read(
+            Path place, TrustedWriters writers, AnsibleVault vault, Consumer<Problem> warnings) {
+        var files = new InventoryFiles(writers, vault, warnings);
         Path absolute = place.toAbsolutePath().normalize();
-        InventoryGraph graph = new InventorySources(files).read(absolute);
+        var sources = new InventorySources(files);
+        InventoryGraph graph = sources.read(absolute);
         Path folder = Files.isDirectory(absolute)
                 ? absolute
                 : Optional.ofNullable(absolute.getParent()).orElse(absolute);
-        return new AnsibleInventory(graph, new VariableFiles(folder, files), files);
+        return new AnsibleInventory(graph, folder, files, sources.unparsable());
+    }
+
+    /** The directory that contains {@code group_vars} and {@code host_vars}, as an absolute path. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** The inventory file that lists a host first. */
+    public Path fileOf(String host) {
+        return graph.host(host).file();
+    }
+
+    /** The documents in an inventory directory that Ansible tries to parse as inventories, and cannot. */
+    public List<Path> unparsableFiles() {
+        return List.copyOf(unparsable);
     }
 
     /** The names of all hosts, in the order in which the inventory has them. */
@@ -74,20 +102,41 @@ public final class AnsibleInventory {
      * @throws Problem if a file with variables cannot be read
      */
     public HostVariables variables(String host) {
-        List<Group> groups = graph.groupsOf(host);
-        var values = new LinkedHashMap<String, JsonNode>();
-        var encrypted = new ArrayList<Path>();
-        groups.forEach(group -> values.putAll(group.variables()));
-        groups.forEach(group -> add(files.ofGroup(group.name()), values, encrypted));
-        InventoryGraph.Host own = graph.host(host);
-        values.putAll(own.variables());
-        add(files.ofHost(host), values, encrypted);
-        return new HostVariables(host, values, magic(host, own.file()), encrypted);
+        return variables(host, List.of());
     }
 
-    private static void add(VariableFiles.Content content, Map<String, JsonNode> values, List<Path> encrypted) {
-        values.putAll(content.variables());
-        encrypted.addAll(content.encrypted());
+    /**
+     * The variables of a host after a playbook has added it to further groups with {@code group_by}.
+     *
+     * @param addedGroups new groups, or groups that the inventory has
+     */
+    public HostVariables variables(String host, Collection<String> addedGroups) {
+        List<Group> groups = graph.groupsOf(host, addedGroups);
+        InventoryGraph.Host own = graph.host(host);
+        var layers = new ArrayList<VariableFiles.Content>();
+        groups.forEach(group -> layers.add(inline(group.name(), group.variables())));
+        groups.forEach(group -> layers.add(files.ofGroup(group.name())));
+        layers.add(inline(host, own.variables()));
+        layers.add(files.ofHost(host));
+        var values = new LinkedHashMap<String, JsonNode>();
+        var origins = new HashMap<String, HostVariables.Origin>();
+        var unread = new ArrayList<Path>();
+        for (VariableFiles.Content layer : layers) {
+            values.putAll(layer.variables());
+            layer.variables().keySet().forEach(name -> {
+                Path file = layer.origins().getOrDefault(name, own.file());
+                origins.put(name, new HostVariables.Origin(file, read.isEncrypted(file)));
+            });
+            unread.addAll(layer.encrypted());
+        }
+        return new HostVariables(host, values, origins, magic(host, own.file()), unread, read.vault());
+    }
+
+    /** The variables that an inventory file itself sets for a group or host. */
+    private VariableFiles.Content inline(String owner, Map<String, JsonNode> variables) {
+        var origins = new HashMap<String, Path>();
+        variables.keySet().forEach(name -> graph.origin(owner, name).ifPresent(file -> origins.put(name, file)));
+        return new VariableFiles.Content(variables, origins, List.of());
     }
 
     private static Map<String, JsonNode> magic(String host, Path file) {
@@ -100,26 +149,13 @@ public final class AnsibleInventory {
     }
 
     /**
-     * Puts hosts into a group, as playbooks do with {@code group_by}. The variables in {@code group_vars} of the group then
-     * apply to them.
-     *
-     * @param group a new group, or one that the inventory has
-     * @param hosts hosts of this inventory
-     */
-    public void groupBy(String group, Collection<String> hosts) {
-        if (!graph.hasGroup(group)) {
-            graph.addGroup(group);
-            graph.addChild(InventoryGraph.ALL, group);
-        }
-        hosts.forEach(host -> graph.addHost(host, group));
-    }
-
-    /**
      * The files in {@code group_vars} and {@code host_vars} that Ansible passes over, because they belong to no group or host, or another
      * one with the same name goes before them. Their paths are from the directory of the inventory.
+     *
+     * @param addedGroups groups that playbooks create
      */
-    public List<String> unusedFiles() {
-        return files.unused(graph::hasGroup, hosts()::contains);
+    public List<String> unusedFiles(Collection<String> addedGroups) {
+        return files.unused(name -> graph.hasGroup(name) || addedGroups.contains(name), hosts()::contains);
     }
 
     /**

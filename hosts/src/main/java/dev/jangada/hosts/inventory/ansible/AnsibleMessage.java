@@ -15,6 +15,10 @@ enum AnsibleMessage implements Message {
     WRITABLE_BY_OTHERS,
     /** A whole inventory is encrypted: file. */
     ENCRYPTED_INVENTORY,
+    /** A file cannot be decrypted: file. */
+    WRONG_VAULT_PASSWORD,
+    /** A directory has no inventory file at all: directory. */
+    NO_INVENTORY_FILE,
     /** The inventory is an executable program: file. */
     PROGRAM,
     /** The inventory is made by a plugin: file, plugin. */

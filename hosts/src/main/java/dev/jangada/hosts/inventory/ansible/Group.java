@@ -24,6 +24,13 @@ final class Group {
         this.name = name;
     }
 
+    /** A group that exists only while a playbook runs. Its depth is that of a child of {@code all}. */
+    static Group undeclared(String name) {
+        var group = new Group(name);
+        group.depth = 1;
+        return group;
+    }
+
     String name() {
         return name;
     }

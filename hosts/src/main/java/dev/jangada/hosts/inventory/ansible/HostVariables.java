@@ -18,21 +18,60 @@ public final class HostVariables {
 
     private final String host;
     private final Map<String, JsonNode> values;
+    private final Map<String, Origin> origins;
+    private final List<Path> unreadFiles;
     private final References references;
+
+    /**
+     * Where a variable is set.
+     *
+     * @param file the file whose value takes precedence
+     * @param isEncrypted whether the whole file is encrypted with Ansible Vault
+     */
+    public record Origin(Path file, boolean isEncrypted) {}
 
     /**
      * The variables of a host.
      *
      * @param values as the files have them
      * @param magic what Ansible itself sets, such as {@code inventory_hostname}; only references use it
-     * @param encrypted files that may have more of them, and are encrypted
+     * @param unreadFiles encrypted files that may have more of them
      */
-    HostVariables(String host, Map<String, JsonNode> values, Map<String, JsonNode> magic, List<Path> encrypted) {
+    HostVariables(
+            String host,
+            Map<String, JsonNode> values,
+            Map<String, Origin> origins,
+            Map<String, JsonNode> magic,
+            List<Path> unreadFiles,
+            AnsibleVault vault) {
         this.host = host;
         this.values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+        this.origins = Map.copyOf(origins);
+        this.unreadFiles = List.copyOf(unreadFiles);
         var all = new LinkedHashMap<>(values);
         all.putAll(magic);
-        this.references = new References(all, encrypted);
+        this.references = new References(all, unreadFiles, vault);
+    }
+
+    /** Where a variable is set; empty if it is not. */
+    public Optional<Origin> origin(String name) {
+        return Optional.ofNullable(origins.get(name));
+    }
+
+    /** The encrypted variable files of this host that were not read, because no vault password is known. */
+    public List<Path> unreadFiles() {
+        return unreadFiles;
+    }
+
+    /**
+     * The text of a value inside the list or map of a variable, with references replaced.
+     *
+     * @return empty if it has no text, or only Ansible can know it
+     */
+    public Optional<String> textOfPart(String name, JsonNode part) {
+        return references.resolve(name, part) instanceof References.Text(String text) && !text.isEmpty()
+                ? Optional.of(text)
+                : Optional.empty();
     }
 
     /** The names of the variables. */

@@ -133,7 +133,7 @@ final class IniInventory {
         }
         String name = SPACE_AT_ENDS.matcher(line.substring(0, equals)).replaceAll("");
         String value = SPACE_AT_ENDS.matcher(line.substring(equals + 1)).replaceAll("");
-        graph.set(group, name, PythonLiteral.read(value));
+        graph.set(file, group, name, PythonLiteral.read(value));
     }
 
     private void hosts(String line) {

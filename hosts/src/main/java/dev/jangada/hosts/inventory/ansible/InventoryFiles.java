@@ -25,17 +25,27 @@ final class InventoryFiles {
     /** That of UTF-8, with a character for each byte. */
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
 
-    private static final String VAULT = "$ANSIBLE_VAULT;";
-
     private final TrustedWriters writers;
+    private final AnsibleVault vault;
     private final Consumer<Problem> warnings;
+    private final Set<Path> encrypted = new HashSet<>();
     private final Set<String> told = new HashSet<>();
     private final Set<Path> marked = new HashSet<>();
     private final Set<Path> misread = new LinkedHashSet<>();
 
-    InventoryFiles(TrustedWriters writers, Consumer<Problem> warnings) {
+    InventoryFiles(TrustedWriters writers, AnsibleVault vault, Consumer<Problem> warnings) {
+        this.vault = vault;
         this.writers = writers;
         this.warnings = warnings;
+    }
+
+    AnsibleVault vault() {
+        return vault;
+    }
+
+    /** Whether a file that was read is encrypted with Ansible Vault. */
+    boolean isEncrypted(Path file) {
+        return encrypted.contains(file);
     }
 
     Consumer<Problem> warnings() {
@@ -45,8 +55,8 @@ final class InventoryFiles {
     /**
      * The text of a file.
      *
-     * @return empty if it is encrypted with Ansible Vault
-     * @throws Problem if it cannot be read
+     * @return empty if it is encrypted with Ansible Vault, and no password is known
+     * @throws Problem if it cannot be read, or the vault password is wrong
      */
     Optional<String> read(Path file) {
         byte[] bytes;
@@ -64,7 +74,15 @@ final class InventoryFiles {
         });
         noteEncoding(file, bytes);
         String text = decode(file, bytes);
-        return text.startsWith(VAULT) ? Optional.empty() : Optional.of(text);
+        if (!text.startsWith(AnsibleVault.HEADER)) {
+            return Optional.of(text);
+        }
+        encrypted.add(file);
+        Optional<byte[]> clear = vault.decrypt(text);
+        if (clear.isEmpty() && vault.hasPassword()) {
+            throw new Problem(ExitCode.USAGE, AnsibleMessage.WRONG_VAULT_PASSWORD, file);
+        }
+        return clear.map(content -> decode(file, content));
     }
 
     /** Notes the encodings that Ansible does not know: UTF-16, whose texts have zeros, and a byte order mark. */

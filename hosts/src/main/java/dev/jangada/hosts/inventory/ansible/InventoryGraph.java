@@ -7,12 +7,15 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,6 +32,9 @@ final class InventoryGraph {
 
     private final Map<String, Group> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
+
+    /** The file that sets a variable, by the name of the group or host and that of the variable. */
+    private final Map<List<String>, Path> origins = new HashMap<>();
 
     /**
      * A host.
@@ -80,7 +86,7 @@ final class InventoryGraph {
                 hosts.put(name, new Host(file, own));
             }
             group(group).hosts().add(name);
-            variables.forEach((variable, value) -> set(name, variable, value));
+            variables.forEach((variable, value) -> set(file, name, variable, value));
         }
     }
 
@@ -89,7 +95,8 @@ final class InventoryGraph {
      *
      * @throws Problem if it is the priority of a group, and no number
      */
-    void set(String name, String variable, JsonNode value) {
+    void set(Path file, String name, String variable, JsonNode value) {
+        origins.put(List.of(name, variable), file);
         Group group = groups.get(name);
         if (group == null) {
             host(name).variables().put(variable, value);
@@ -103,11 +110,9 @@ final class InventoryGraph {
         }
     }
 
-    /** Adds a host to a group that is there; one that the inventory does not have is passed over. */
-    void addHost(String host, String group) {
-        if (hosts.containsKey(host)) {
-            group(group).hosts().add(host);
-        }
+    /** The file that sets a variable of a group or host; empty for the port in a host pattern. */
+    Optional<Path> origin(String name, String variable) {
+        return Optional.ofNullable(origins.get(List.of(name, variable)));
     }
 
     /** Puts groups without parents below {@code all}, and hosts without groups into {@code ungrouped}. */
@@ -147,10 +152,15 @@ final class InventoryGraph {
         return found;
     }
 
-    /** All groups of a host, in the order in which their variables apply: of equal ones, that of the last counts. */
-    List<Group> groupsOf(String host) {
-        return groups.values().stream()
-                .filter(group -> group.hosts().contains(host))
+    /**
+     * All groups of a host, in the order in which their variables apply: of equal ones, that of the last counts.
+     *
+     * @param added further groups of the host; one that the inventory does not declare is a child of {@code all}
+     */
+    List<Group> groupsOf(String host, Collection<String> added) {
+        Stream<Group> listed =
+                groups.values().stream().filter(group -> group.hosts().contains(host));
+        return Stream.concat(listed, added.stream().map(name -> hasGroup(name) ? group(name) : Group.undeclared(name)))
                 .flatMap(group -> group.withAncestors().stream())
                 .distinct()
                 .sorted(Comparator.comparingInt(Group::depth)

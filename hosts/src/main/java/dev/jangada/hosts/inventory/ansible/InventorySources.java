@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,15 +21,23 @@ import java.util.stream.Stream;
 /** Reads the file of an inventory in the format that it has, or all files of a directory. */
 final class InventorySources {
 
-    /** What Ansible, or Kubespray's {@code ansible.cfg}, passes over in a directory. */
+    /**
+     * What Ansible skips in a directory with Kubespray's {@code ansible.cfg}. Its {@code inventory_ignore_extensions} replaces
+     * Ansible's default list.
+     */
     private static final Pattern IGNORED = Pattern.compile("\\..*|host_vars|group_vars|vars_plugins"
             + "|.*(?:artifacts|credentials).*"
-            + "|.*(?:~|\\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry|creds|gpg))");
+            + "|.*(?:~|\\.(?:orig|bak|ini|cfg|retry|pyc|pyo|creds|gpg))");
+
+    /** Files that Kubespray parses although they are rarely inventories. A README must not stop a backup or a recovery. */
+    private static final Pattern DOCUMENT = Pattern.compile(".*\\.(?:md|txt|rst|swp|rpm)");
 
     private static final Set<String> YAML = Set.of("", ".yml", ".yaml", ".json");
 
     private final InventoryFiles files;
-    private final InventoryGraph graph = new InventoryGraph();
+    private final Set<Path> unparsable = new LinkedHashSet<>();
+    private Optional<Problem> firstError = Optional.empty();
+    private InventoryGraph graph = new InventoryGraph();
 
     InventorySources(InventoryFiles files) {
         this.files = files;
@@ -41,8 +50,14 @@ final class InventorySources {
      */
     InventoryGraph read(Path place) {
         if (Files.isDirectory(place)) {
-            if (!directory(place)) {
-                throw new Problem(ExitCode.USAGE, AnsibleMessage.EMPTY_DIRECTORY, place, example(place));
+            boolean isFound = directory(place);
+            if (!unparsable.isEmpty()) {
+                // The lines before the error of an unparsable file have added hosts.
+                graph = new InventoryGraph();
+                isFound = directory(place);
+            }
+            if (!isFound) {
+                throw noInventory(place);
             }
         } else {
             file(place);
@@ -55,12 +70,18 @@ final class InventorySources {
         return graph;
     }
 
-    /** A file that is most likely meant, for the message. */
-    private static Path example(Path directory) {
+    /** The documents in the directory that are not inventories, and were skipped. */
+    Set<Path> unparsable() {
+        return unparsable;
+    }
+
+    private Problem noInventory(Path directory) {
         return list(directory).stream()
-                .filter(entry -> entry.toString().endsWith(".ini"))
+                .filter(entry -> entry.toString().matches(".*\\.(?:ini|cfg)") && !entry.endsWith("ansible.cfg"))
                 .findFirst()
-                .orElse(directory.resolve("inventory.ini"));
+                .map(meant -> new Problem(ExitCode.USAGE, AnsibleMessage.EMPTY_DIRECTORY, directory, meant))
+                .or(() -> firstError)
+                .orElseGet(() -> new Problem(ExitCode.USAGE, AnsibleMessage.NO_INVENTORY_FILE, directory));
     }
 
     private static List<Path> list(Path directory) {
@@ -75,7 +96,7 @@ final class InventorySources {
     private boolean directory(Path directory) {
         boolean isFound = false;
         for (Path entry : list(directory)) {
-            if (IGNORED.matcher(String.valueOf(entry.getFileName())).matches()) {
+            if (IGNORED.matcher(String.valueOf(entry.getFileName())).matches() || unparsable.contains(entry)) {
                 continue;
             }
             if (Files.isDirectory(entry)) {
@@ -84,6 +105,11 @@ final class InventorySources {
                 try {
                     file(entry);
                 } catch (Problem problem) {
+                    if (DOCUMENT.matcher(entry.toString()).matches()) {
+                        unparsable.add(entry);
+                        firstError = firstError.or(() -> Optional.of(problem));
+                        continue;
+                    }
                     throw new Problem(
                             problem, problem.exitCode(), AnsibleMessage.NO_INVENTORY_IN_DIRECTORY, problem, directory);
                 }
@@ -133,8 +159,15 @@ final class InventorySources {
         if (plugin != null) {
             throw new Problem(ExitCode.USAGE, AnsibleMessage.DYNAMIC, file, plugin.asText());
         }
+        // Old samples of Kubespray keep Pod patches in the inventory directory. Ansible skips their keys, which does no
+        // harm.
+        boolean isManifest = groups.has("apiVersion") && groups.has("kind");
         try {
-            YamlInventory.read(file, groups, graph, warning -> files.warnings().accept(in(file, warning)));
+            YamlInventory.read(
+                    file,
+                    groups,
+                    graph,
+                    isManifest ? _ -> {} : warning -> files.warnings().accept(in(file, warning)));
         } catch (Problem problem) {
             throw in(file, problem);
         }

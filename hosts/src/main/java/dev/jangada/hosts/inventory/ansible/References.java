@@ -2,6 +2,7 @@ package dev.jangada.hosts.inventory.ansible;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.problem.LocalizedMessage;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ final class References {
 
     private final Map<String, JsonNode> variables;
     private final List<Path> encrypted;
+    private final AnsibleVault vault;
 
     /** What came of a variable. */
     sealed interface Result {}
@@ -43,7 +45,8 @@ final class References {
      *
      * @param encrypted files that may define more of them
      */
-    References(Map<String, JsonNode> variables, List<Path> encrypted) {
+    References(Map<String, JsonNode> variables, List<Path> encrypted, AnsibleVault vault) {
+        this.vault = vault;
         this.variables = variables;
         this.encrypted = encrypted;
     }
@@ -53,6 +56,11 @@ final class References {
         return resolve(variable, new LinkedHashSet<>());
     }
 
+    /** The text of a value inside the list or map of a variable. */
+    Result resolve(String variable, JsonNode part) {
+        return evaluate(variable, part, new LinkedHashSet<>());
+    }
+
     private Result resolve(String variable, Set<String> above) {
         JsonNode value = variables.get(variable);
         if (value == null) {
@@ -60,8 +68,14 @@ final class References {
                     ? unknown(AnsibleMessage.UNDEFINED, variable)
                     : unknown(AnsibleMessage.PERHAPS_ENCRYPTED, variable, encrypted.getFirst());
         }
+        return evaluate(variable, value, above);
+    }
+
+    private Result evaluate(String variable, JsonNode value, Set<String> above) {
         if (value.has(AnsibleYaml.VAULT)) {
-            return unknown(AnsibleMessage.ENCRYPTED, variable);
+            return vault.decrypt(value.get(AnsibleYaml.VAULT).asText())
+                    .<Result>map(clear -> new Text(new String(clear, StandardCharsets.UTF_8)))
+                    .orElseGet(() -> unknown(AnsibleMessage.ENCRYPTED, variable));
         }
         if (value.has(AnsibleYaml.UNSAFE)) {
             return new Text(value.get(AnsibleYaml.UNSAFE).asText());

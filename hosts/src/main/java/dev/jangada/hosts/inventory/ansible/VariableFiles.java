@@ -34,9 +34,10 @@ final class VariableFiles {
      * The variables of a group or host.
      *
      * @param variables those that can be read
+     * @param origins the file that sets each of them
      * @param encrypted files that cannot, because they are encrypted with Ansible Vault
      */
-    record Content(Map<String, JsonNode> variables, List<Path> encrypted) {}
+    record Content(Map<String, JsonNode> variables, Map<String, Path> origins, List<Path> encrypted) {}
 
     /** The files in a directory: the one of the inventory file, or the inventory itself if it is a directory. */
     VariableFiles(Path folder, InventoryFiles files) {
@@ -95,13 +96,13 @@ final class VariableFiles {
     private Content of(String kind, String name) {
         // A name is no way to files elsewhere.
         if (name.contains("/") || name.contains("\0") || name.equals(".") || name.equals("..")) {
-            return new Content(Map.of(), List.of());
+            return new Content(Map.of(), Map.of(), List.of());
         }
         return read.computeIfAbsent(folder.resolve(kind).resolve(name), this::read);
     }
 
     private Content read(Path place) {
-        var content = new Content(new LinkedHashMap<>(), new ArrayList<>());
+        var content = new Content(new LinkedHashMap<>(), new HashMap<>(), new ArrayList<>());
         EXTENSIONS.stream()
                 .map(extension -> place.resolveSibling(place.getFileName() + extension))
                 .filter(Files::exists)
@@ -159,7 +160,10 @@ final class VariableFiles {
             throw new Problem(problem, ExitCode.USAGE, AnsibleMessage.IN_FILE, file, problem);
         }
         if (read.isObject()) {
-            read.properties().forEach(variable -> content.variables().put(variable.getKey(), variable.getValue()));
+            read.properties().forEach(variable -> {
+                content.variables().put(variable.getKey(), variable.getValue());
+                content.origins().put(variable.getKey(), file);
+            });
         } else if (!read.isNull()) {
             throw new Problem(ExitCode.USAGE, AnsibleMessage.NO_VARIABLES, file);
         }

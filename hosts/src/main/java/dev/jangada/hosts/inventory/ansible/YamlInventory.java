@@ -72,7 +72,7 @@ final class YamlInventory {
         fields.properties().forEach(field -> {
             String name = field.getKey();
             switch (section) {
-                case "vars" -> graph.set(group, name, field.getValue());
+                case "vars" -> graph.set(file, group, name, field.getValue());
                 case "children" -> {
                     if (group(name, field.getValue())) {
                         graph.addChild(group, name);

@@ -195,7 +195,7 @@ class AnsibleInventoryTest {
         assertThatExceptionOfType(Problem.class)
                 .isThrownBy(() -> read(folder))
                 .withMessageContaining(
-                        "ignores .ini files in it. Name the file itself: " + folder.resolve("inventory.ini"));
+                        "ignores .ini and .cfg files in it. Name the file itself: " + folder.resolve("inventory.ini"));
     }
 
     @Test

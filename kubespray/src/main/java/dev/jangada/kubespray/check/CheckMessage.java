@@ -1,0 +1,21 @@
+package dev.jangada.kubespray.check;
+
+import dev.jangada.problem.Message;
+
+/** The texts around findings. */
+public enum CheckMessage implements Message {
+    /** Label of the host of a finding: host. */
+    AT_HOST,
+    /** Label of the file of a finding: file. */
+    AT_FILE,
+    /** Label of the name by which a user can ignore an error: selector. */
+    AT_ID,
+    /** Marks an error that the user has ignored: selector. */
+    AT_IGNORED,
+    /** How to proceed past an error: selector of the first error. */
+    HOW_TO_IGNORE,
+    /** An encrypted file was not read: file. */
+    VALUES_UNKNOWN,
+    /** A vault password file cannot be read or run: file, reason. */
+    NO_VAULT_PASSWORD,
+}
