@@ -18,6 +18,7 @@ public final class AddressPicture {
     private static final int MARGIN = 16;
     private static final int LABELS = 310;
     private static final int ROW = 46;
+    private static final int MAX_LABEL_LENGTH = 23;
 
     private final Svg svg = new Svg(WIDTH);
     private final Locale locale;
@@ -54,15 +55,18 @@ public final class AddressPicture {
         int first = MARGIN + LABELS;
         int width = (WIDTH - MARGIN - first) / (stretches.size() - 1);
         int top = y;
+        // An IPv6 range does not fit to the left of its bar, so the bars move to the second line.
+        boolean isLong = rows.stream().anyMatch(row -> row.range().toString().length() > MAX_LABEL_LENGTH);
+        int bar = isLong ? 26 : 8;
         for (Row row : rows) {
             svg.text(MARGIN, y + 18, "strong", row.use().in(locale));
             svg.text(MARGIN + 100, y + 18, "", row.range().toString());
-            svg.text(MARGIN + 100, y + 35, "small", details(row));
-            svg.box(first, y + 8, width * (stretches.size() - 1), 22, "track");
+            svg.text(MARGIN + 100, y + (isLong ? 42 : 35), "small", details(row));
+            svg.box(first, y + bar, width * (stretches.size() - 1), 22, "track");
             int from = stretches.indexOf(row.range().first());
             int to = stretches.indexOf(row.range().last().add(BigInteger.ONE));
-            svg.box(first + from * width, y + 8, (to - from) * width, 22, row.style());
-            y += ROW;
+            svg.box(first + from * width, y + bar, (to - from) * width, 22, row.style());
+            y += ROW + bar - 8;
         }
         boolean hasOverlap = false;
         for (int i = 0; i < stretches.size() - 1; i++) {

@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.picture;
 
 import dev.jangada.kubespray.cluster.ClusterNetwork;
+import dev.jangada.kubespray.cluster.LoadBalancers;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.settings.NetworkSettings;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All ranges of addresses that matter to a cluster: of its hosts, pods and services, and the reserved ones.
+ * All ranges of addresses that matter to a cluster: of its hosts, pods, services and MetalLB, and the reserved ones.
  *
  * @param rows the ranges, in that order
  */
@@ -46,6 +47,8 @@ record AddressPlan(List<Row> rows) {
                     network.range(),
                     network.nodes()));
         }
+        LoadBalancers.metalLbPools(cluster.values())
+                .forEach(pool -> rows.add(new Row(PictureMessage.LOAD_BALANCERS, "hosts", pool, Optional.empty())));
         settings.reserved().stream()
                 .flatMap(text -> AddressRange.network(text).stream())
                 .forEach(range -> rows.add(new Row(PictureMessage.RESERVED, "reserved", range, Optional.empty())));

@@ -59,6 +59,15 @@ public final class NetworkPage {
                 cluster.hosts().size(),
                 cluster.values().kubernetes().map(String::valueOf).orElse("?"),
                 cluster.values().text("kube_network_plugin").orElse("?")));
+        cluster.unreadFiles()
+                .forEach(file -> warning(PictureMessage.FILE_NOT_READ.in(
+                        locale, cluster.inventory().ansible().directory().relativize(file))));
+        List<String> unknown = Stream.of("kube_network_plugin", "kube_pods_subnet", "kube_service_addresses")
+                .filter(cluster.values()::isUnknown)
+                .toList();
+        if (!unknown.isEmpty()) {
+            warning(PictureMessage.VALUES_UNKNOWN.in(locale, String.join(", ", unknown)));
+        }
     }
 
     private void ranges(NetworkSettings settings) {
@@ -93,12 +102,24 @@ public final class NetworkPage {
                         PictureMessage.COLUMN_TO,
                         PictureMessage.COLUMN_PORT,
                         PictureMessage.COLUMN_PURPOSE),
-                NetworkPlan.rows("ports", cluster)
+                NetworkPlan.possibleRows("ports", cluster)
                         .map(row -> List.of(
                                 end(row.get("from").asText()),
-                                end(row.get("to").asText()),
+                                end(row.get("to").asText())
+                                        + (row.has("at")
+                                                ? " ("
+                                                        + NetworkPlan.filled(
+                                                                row.get("at").asText(), cluster) + ")"
+                                                : ""),
                                 NetworkPlan.port(row, cluster),
-                                text(row))));
+                                purpose(row))));
+    }
+
+    private String purpose(JsonNode row) {
+        List<String> unknown = NetworkPlan.unknownConditions(row, cluster);
+        return unknown.isEmpty()
+                ? text(row)
+                : PictureMessage.DEPENDS_ON.in(locale, text(row), String.join(", ", unknown));
     }
 
     private void hosts() {
@@ -134,6 +155,10 @@ public final class NetworkPage {
 
     private void paragraph(String text) {
         page.append("<p>").append(Markup.escaped(text)).append("</p>\n");
+    }
+
+    private void warning(String text) {
+        page.append("<p><strong>").append(Markup.escaped(text)).append("</strong></p>\n");
     }
 
     private void table(List<PictureMessage> columns, Stream<List<String>> rows) {

@@ -56,4 +56,16 @@ enum PictureMessage implements Message {
     END_ETCD,
     END_INFRASTRUCTURE,
     END_INTERNET,
+    LOAD_BALANCERS,
+    END_BASTION,
+    END_LOAD_BALANCER,
+    END_VIRTUAL_ADDRESS,
+    END_POOLS,
+    END_ROUTERS,
+    /** An encrypted file was not read: file. */
+    FILE_NOT_READ,
+    /** Values that only Ansible can know: variables. */
+    VALUES_UNKNOWN,
+    /** A port that may be needed: purpose, variables. */
+    DEPENDS_ON,
 }

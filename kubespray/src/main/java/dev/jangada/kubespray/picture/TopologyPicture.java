@@ -11,24 +11,37 @@ public final class TopologyPicture {
 
     private static final int WIDTH = 760;
     private static final int MARGIN = 16;
-    private static final int COLUMNS = 4;
-    private static final int HOST_WIDTH = 168;
+    private static final int MAX_COLUMNS = 4;
     private static final int HOST_HEIGHT = 62;
     private static final int GAP = 11;
     private static final int HEADING = 30;
     private static final int ARROW = 46;
 
-    /** More letters of this size do not fit into a host. */
-    private static final int LONGEST = 19;
+    /** The average width in pixels of a character of a name and of an address, in the widest font of the style. */
+    private static final int NAME_CHARACTER = 10;
+
+    private static final int ADDRESS_CHARACTER = 8;
+    private static final int PADDING = 10;
 
     private final PlannedCluster cluster;
     private final Locale locale;
     private final Svg svg = new Svg(WIDTH);
+    private final int columns;
+    private final int hostWidth;
     private int y = MARGIN;
 
     private TopologyPicture(PlannedCluster cluster, Locale locale) {
         this.cluster = cluster;
         this.locale = locale;
+        int needed = 2 * PADDING
+                + cluster.hosts().stream()
+                        .mapToInt(host -> Math.max(
+                                host.length() * NAME_CHARACTER, address(host).length() * ADDRESS_CHARACTER))
+                        .max()
+                        .orElse(0);
+        int available = WIDTH - 2 * MARGIN - GAP;
+        this.columns = Math.clamp(available / (needed + GAP), 1, MAX_COLUMNS);
+        this.hostWidth = available / columns - GAP;
     }
 
     /** The picture as SVG. */
@@ -51,42 +64,43 @@ public final class TopologyPicture {
         panel(PictureMessage.CONTROL_PLANE, masters);
         if (!workers.isEmpty()) {
             arrow(PictureMessage.TO_API.in(
-                    locale, cluster.values().text("kube_apiserver_port").orElse("6443")));
+                    locale, cluster.values().text("kube_apiserver_port").orElse("?")));
             panel(PictureMessage.WORKERS, workers);
         }
         return svg.drawn(y + MARGIN, PictureMessage.TOPOLOGY.in(locale));
     }
 
     private void panel(PictureMessage heading, List<String> hosts) {
-        int rows = Math.ceilDiv(hosts.size(), COLUMNS);
+        int rows = Math.ceilDiv(hosts.size(), columns);
         int height = HEADING + rows * (HOST_HEIGHT + GAP) + 4;
         svg.box(MARGIN, y, WIDTH - 2 * MARGIN, height, "panel");
         svg.text(MARGIN + 12, y + 21, "heading", heading.in(locale));
         for (int i = 0; i < hosts.size(); i++) {
             host(
                     hosts.get(i),
-                    MARGIN + GAP + i % COLUMNS * (HOST_WIDTH + GAP),
-                    y + HEADING + i / COLUMNS * (HOST_HEIGHT + GAP));
+                    MARGIN + GAP + i % columns * (hostWidth + GAP),
+                    y + HEADING + i / columns * (HOST_HEIGHT + GAP));
         }
         y += height;
     }
 
     private void host(String name, int x, int top) {
-        svg.box(x, top, HOST_WIDTH, HOST_HEIGHT, "host");
-        svg.text(x + 10, top + 19, "strong", shortened(name));
-        svg.text(
-                x + 10,
-                top + 36,
-                "small",
-                cluster.address(name)
-                        .map(String::valueOf)
-                        .map(TopologyPicture::shortened)
-                        .orElse("–"));
-        svg.text(x + 10, top + 53, "small", services(name));
+        svg.box(x, top, hostWidth, HOST_HEIGHT, "host");
+        svg.text(x + PADDING, top + 19, "strong", shortened(name));
+        svg.text(x + PADDING, top + 36, "small", address(name));
+        svg.text(x + PADDING, top + 53, "small", services(name));
     }
 
-    private static String shortened(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+    private String address(String host) {
+        return cluster.address(host).map(String::valueOf).orElse("–");
+    }
+
+    /** A name that is wider than the picture loses its middle, because names differ at their beginning or end. */
+    private String shortened(String name) {
+        int fitting = (hostWidth - 2 * PADDING) / NAME_CHARACTER;
+        return name.length() <= fitting
+                ? name
+                : name.substring(0, fitting / 2) + "…" + name.substring(name.length() - fitting / 2 + 1);
     }
 
     private String services(String host) {

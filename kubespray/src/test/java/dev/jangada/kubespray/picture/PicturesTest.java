@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.hosts.inventory.KubesprayInventory;
 import dev.jangada.kubespray.cluster.PlannedCluster;
+import dev.jangada.kubespray.plan.WrittenInventories;
 import dev.jangada.kubespray.release.KubesprayReleases;
 import dev.jangada.settings.NetworkSettings;
 import dev.jangada.settings.TrustedWriters;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
@@ -79,5 +81,58 @@ class PicturesTest {
         assertThat(page)
                 .contains("&lt;script&gt;", "4789/UDP", "10.0.0.11", "default-src 'none'")
                 .doesNotContain("<script", "Planted-Secret-17", "179/TCP");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        kube_network_plugin: flannel, flannel_backend_type: host-gw | Flannel uses no tunnel | UDP packets
+        kube_network_plugin: cilium, cilium_tunnel_mode: disabled | Cilium uses no tunnel | 8472
+        kube_network_plugin: cilium, cilium_tunnel_mode: geneve | 6081/UDP | 8472
+        kube_network_plugin: cilium, cilium_encryption_enabled: true, cilium_encryption_type: wireguard | 51871/UDP | ESP
+        kube_network_plugin: cilium, cilium_identity_allocation_mode: kvstore | nodes etcd hosts 2379/TCP | Calico
+        calico_vxlan_port: 8472 | 8472/UDP | 4789
+        calico_wireguard_enabled: true | 51820/UDP | 51821
+        calico_datastore: etcd | nodes etcd hosts 2379/TCP | Cilium
+        etcd_events_cluster_enabled: true | etcd hosts etcd hosts 2382/TCP | 51820
+        ansible_port: 2222 | all hosts 2222/TCP | hosts 22/TCP
+        loadbalancer_apiserver: {address: 10.0.0.100, port: 8443} | API load balancer (10.0.0.100) 8443/TCP | kube-vip
+        kube_vip_enabled: true, kube_vip_address: 10.0.0.99 | kube-vip (10.0.0.99) 6443/TCP | load balancer
+        metallb_enabled: true, metallb_config: {address_pools: {a: {ip_range: [10.5.0.0/24]}}} | MetalLB pools (10.5.0.0/24) | BGP
+        kube_network_plugin: '{{ plugin.name }}' | 4789/UDP pods, packed in VXLAN (may be needed, depending on kube_network_plugin) | need no routes
+        """)
+    void thePageFitsTheInventory(String variables, String present, String absent, @TempDir Path folder)
+            throws IOException {
+        assertThat(pageText(cluster(folder, "[kube_control_plane]\ncp1\n", variables)))
+                .contains(present)
+                .doesNotContain(absent);
+    }
+
+    @Test
+    void sshGoesThroughTheBastion(@TempDir Path folder) throws IOException {
+        assertThat(pageText(cluster(
+                        folder, "bastion ansible_host=10.9.0.1 ansible_port=2200\n[kube_control_plane]\ncp1\n", "")))
+                .contains("bastion host (10.9.0.1) 2200/TCP", "bastion host all hosts 22/TCP")
+                .doesNotContain("administrators all hosts");
+    }
+
+    @Test
+    void longNamesAreDrawnInFull(@TempDir Path folder) throws Exception {
+        PlannedCluster cluster = cluster(
+                folder,
+                "[kube_control_plane]\nkubernetes-production-master-0\n[kube_node]\nkubernetes-production-worker-0\n",
+                "");
+        assertThat(text(TopologyPicture.of(cluster, Locale.ENGLISH)))
+                .contains("kubernetes-production-master-0", "kubernetes-production-worker-0");
+    }
+
+    private static String pageText(PlannedCluster cluster) {
+        return NetworkPage.of(cluster, "test", RESERVED, Locale.ENGLISH).replaceAll("(?:<[^>]*>)+", " ");
+    }
+
+    private static PlannedCluster cluster(Path folder, String hosts, String variables) throws IOException {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("group_vars")).resolve("all.yml"), "{" + variables + "}");
+        return new PlannedCluster(
+                WrittenInventories.read(Files.writeString(folder.resolve("hosts"), hosts)), KubesprayReleases.newest());
     }
 }
