@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -137,10 +138,20 @@ public final class KubesprayInventory {
         return ansible.variables(host, runtimeGroupsByHost.getOrDefault(host, Set.of()));
     }
 
+    /** The groups that Kubespray fills at run time, each with the hosts that it adds. */
+    public Map<String, List<String>> runtimeGroups() {
+        var groups = new TreeMap<String, List<String>>();
+        ansible.hosts()
+                .forEach(host -> runtimeGroupsByHost
+                        .getOrDefault(host, Set.of())
+                        .forEach(group -> groups.computeIfAbsent(group, _ -> new ArrayList<>())
+                                .add(host)));
+        return groups;
+    }
+
     /** The files in {@code group_vars} and {@code host_vars} that a run of Kubespray does not read, relative to the inventory. */
     public List<String> unusedFiles() {
-        return ansible.unusedFiles(
-                runtimeGroupsByHost.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        return ansible.unusedFiles(runtimeGroups().keySet());
     }
 
     /** Whether kubeadm runs etcd as static Pods. The members are then the control plane nodes, whatever the group {@code etcd} lists. */
