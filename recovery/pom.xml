@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>kube-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>hosts</artifactId>
     </dependency>
     <dependency>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.serve.RunningPages;
+import dev.jangada.hosts.HostScript;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.JavaCommand;
@@ -81,7 +82,17 @@ class KilledRecoveryTest {
                 .allMatch(KilledRecoveryTest::isPrivate);
         pages.await("/hosts/recovery", "etcd is being recovered", "Send the new data", "You can interrupt it now");
         pages.await("/hosts", "3 of 3 hosts answer, 3 need attention", "Start and stop nothing on the hosts");
-        killAt(cluster, "resume", Set.of("start-etcd begin"));
+        expectStatusOnAnotherWorkstation(cluster);
+        anotherClusterRefusesIt();
+        try (ChildJvm running = start(cluster, "resume")) {
+            running.await(() -> events().anyMatch("start-etcd begin"::equals), PATIENCE);
+            running.signal("TERM");
+            assertThat(running.awaitEnd(PATIENCE).stderr())
+                    .contains("jangada: interrupted.", "node1, node2, node3")
+                    .contains(
+                            "jangada recover resume --inventory " + cluster.inventory(),
+                            "jangada recover abort --inventory");
+        }
         pages.await("/hosts/recovery", "etcd is being recovered", "Only go on");
         finish(cluster);
         pages.await("/hosts/recovery", "etcd was recovered", "quorum is lost, and a host still has data");
@@ -91,6 +102,36 @@ class KilledRecoveryTest {
                 "etcd: 3 of 3 members up, with the same data. 1 more may fail.",
                 "leader, ",
                 "follower, ");
+    }
+
+    private CliResult recover(Path state, HostCluster cluster, String command) {
+        return CliResult.withEnvironment(
+                Map.of("XDG_STATE_HOME", state.toString()),
+                false,
+                "recover",
+                command,
+                "--yes",
+                "--inventory",
+                cluster.inventory().toString());
+    }
+
+    private void expectStatusOnAnotherWorkstation(HostCluster cluster) {
+        CliResult status = recover(folder.resolve("other"), cluster, "status");
+        assertThat(status.code()).as(status.err()).isEqualTo(3);
+        assertThat(status.out()).contains(HostScript.WHO + " is running recovery", "node1:/var/lib/jangada/recovery/");
+    }
+
+    /** Its hosts have the same names, and the same workstation is used for both. */
+    private void anotherClusterRefusesIt() {
+        try (HostCluster other = HostCluster.start(options -> options.masters(3).sshOnly())) {
+            for (String command : List.of("resume", "abort")) {
+                CliResult refused = recover(folder, other, command);
+                assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+                assertThat(refused.err()).contains("was planned for another machine named node1");
+            }
+            assertThat(recover(folder, other, "status").err()).contains("No recovery of this cluster is known.");
+            assertThat(other.hosts()).noneMatch(host -> host.has("/var/lib/jangada"));
+        }
     }
 
     @Tag("full")
@@ -189,6 +230,9 @@ class KilledRecoveryTest {
             CommandResult ended = last.awaitEnd(PATIENCE);
             assertThat(ended.exit()).as(ended.stderr()).isZero();
             assertThat(ended.stdout() + ended.stderr()).doesNotContain(MARK);
+            assertThat(ended.stdout())
+                    .contains("etcd works again")
+                    .containsPattern("ssh .*root@[0-9.]+ rm -rf /var/lib/etcd/member.before-recovery-");
         }
     }
 

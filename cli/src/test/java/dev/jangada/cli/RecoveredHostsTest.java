@@ -109,7 +109,16 @@ class RecoveredHostsTest {
             assertThat(recovered.code()).as(recovered.err()).isZero();
             assertThat(recovered.out())
                     .contains("kube-controller-manager, kube-scheduler, node1, node2, node3")
-                    .doesNotContain("Mark3d");
+                    .contains(
+                            "ok: The API server on node1", "ok: The API server on node2", "ok: The API server on node3")
+                    .contains(
+                            "ok: The API serves the recovered data",
+                            "on running nodes are Ready",
+                            "ok: This kubeconfig works")
+                    .contains("unknown: DNS was not checked", "as far as it could be checked")
+                    .as("the old data is newer than the snapshot")
+                    .contains("Keep it:")
+                    .doesNotContain("rm -rf", "Mark3d");
             ServedObjects.eventually(
                     "the state of the snapshot",
                     () -> informer.known().containsKey("deleted-later")

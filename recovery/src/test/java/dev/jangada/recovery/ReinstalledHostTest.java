@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,12 @@ class ReinstalledHostTest {
 
     private static final String KEY = "/registry/configmaps/default/in-the-backup";
     private static final String TOKENS = "/etc/kubernetes/ssl/sa.key";
+
+    private static final String TRUSTED_CA = "/usr/local/share/ca-certificates/etcd-ca.crt";
+
+    /** Where Kubespray puts etcd's CA for the system and for Cilium. */
+    private static final String COPIES_OF_THE_CA = "install -D /etc/ssl/etcd/ssl/ca.pem " + TRUSTED_CA
+            + "; mkdir -p /etc/cilium/certs; ln /etc/ssl/etcd/ssl/ca.pem /etc/cilium/certs/ca_cert.crt";
 
     /** The files with certificates and keys, each behind a line with its path. */
     private static final String FILES = "find /etc/kubernetes /etc/ssl/etcd /etc/etcd.env -type f"
@@ -60,10 +67,11 @@ class ReinstalledHostTest {
         ClusterPki pki =
                 ClusterPki.read(Map.of("node1", new FakeSavedHost(files(saved))), Optional.of("uid"), Instant.now());
 
-        try (HostCluster fresh = HostCluster.start(options -> {});
+        try (HostCluster fresh = HostCluster.start(options -> options.eventsEtcd());
                 var lab = new LabRecovery(fresh, folder, pki)) {
             SystemdHost host = fresh.host("node1");
-            String before = host.shell(FILES);
+            var _ = host.shell(COPIES_OF_THE_CA);
+            String before = host.shell(FILES + "; cat " + TRUSTED_CA);
             JournalFolder first = lab.newFolder();
             RecoveryPlan plan = lab.plan(first, snapshot);
             assertThat(plan.obstacles()).isEmpty();
@@ -80,7 +88,7 @@ class ReinstalledHostTest {
                     .isInstanceOf(Problem.class);
             assertThat(host.read(TOKENS)).isEqualTo(files(saved).get(TOKENS));
             lab.recovery(plan, first, RecoveryListener.NONE).abort();
-            assertThat(host.shell(FILES)).isEqualTo(before);
+            assertThat(host.shell(FILES + "; cat " + TRUSTED_CA)).isEqualTo(before);
 
             JournalFolder second = lab.newFolder();
             var _ = lab.recovery(lab.plan(second, snapshot), second, RecoveryListener.NONE)
@@ -91,6 +99,14 @@ class ReinstalledHostTest {
                 assertThat(client.get(KEY))
                         .hasValueSatisfying(
                                 value -> assertThat(value).asString(UTF_8).isEqualTo("kept"));
+            }
+            assertThat(List.of(host.read(TRUSTED_CA), host.read("/etc/cilium/certs/ca_cert.crt")))
+                    .containsOnly(files(saved).get("/etc/ssl/etcd/ssl/ca.pem"));
+            try (var events = new EtcdGateway(
+                    fresh.etcd("node1").endpoint().replace(":2379", ":2383"),
+                    Optional.of(oldEtcd.context(oldEtcd.client("someone"))))) {
+                assertThat(events.put("/registry/events/default/after", new byte[1]))
+                        .isPositive();
             }
         }
     }

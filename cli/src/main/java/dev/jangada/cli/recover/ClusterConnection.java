@@ -11,16 +11,21 @@ import dev.jangada.problem.Problem;
 import dev.jangada.recovery.RecoveryHosts;
 import dev.jangada.recovery.step.Recoveries;
 import dev.jangada.sources.access.HostFinder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The connected hosts of the user's cluster that have etcd or a control plane.
  *
  * @param connector closes with them
  * @param hosts the hosts
+ * @param inventory the Kubespray inventory that lists them
+ * @param options the options that lead to them, for commands that are proposed next
  */
-record ClusterConnection(SshConnector connector, RecoveryHosts hosts) implements AutoCloseable {
+record ClusterConnection(SshConnector connector, RecoveryHosts hosts, Optional<Path> inventory, List<String> options)
+        implements AutoCloseable {
 
     /** A host that does not answer in this time counts as unreachable. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -43,7 +48,11 @@ record ClusterConnection(SshConnector connector, RecoveryHosts hosts) implements
         SshConnector connector = finder.connector(cluster, LIMIT);
         List<Host> workers =
                 cluster.hosts().stream().filter(host -> !wanted.contains(host)).toList();
-        return new ClusterConnection(connector, RecoveryHosts.connect(wanted, workers, connector::connect));
+        return new ClusterConnection(
+                connector,
+                RecoveryHosts.connect(wanted, workers, connector::connect),
+                cluster.inventory(),
+                access.arguments());
     }
 
     /** The recoveries that were run from this machine. */

@@ -6,8 +6,9 @@ import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.recovery.RecoveryHosts;
 import dev.jangada.recovery.plan.RecoveryPlan;
-import dev.jangada.recovery.source.SnapshotSources;
+import dev.jangada.recovery.step.ClusterIdentity;
 import dev.jangada.recovery.step.Recoveries;
+import java.util.List;
 
 /** Makes a plan, shows it, asks, and executes it. */
 final class NewRecovery {
@@ -21,7 +22,7 @@ final class NewRecovery {
     }
 
     /** Does all of it; nothing is kept of a recovery that was not wanted. */
-    static int run(Jangada jangada, HostAccessOptions access, SnapshotSources sources, PlanMaker maker) {
+    static int run(Jangada jangada, HostAccessOptions access, BackupOptions backups, PlanMaker maker) {
         Recoveries recoveries = ClusterConnection.recoveries(jangada);
         try (ClusterConnection cluster = ClusterConnection.open(jangada, access)) {
             JournalFolder folder = recoveries.create();
@@ -32,10 +33,14 @@ final class NewRecovery {
                 if (!plan.isExecutable()) {
                     return (plan.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED).code();
                 }
+                RecoveryPlan bound = new ClusterIdentity(
+                                cluster.hosts(),
+                                jangada.globals().settings().cluster().name())
+                        .bind(plan);
                 TypedName.require(jangada, plan);
-                Recoveries.save(plan, folder);
+                Recoveries.save(bound, folder);
                 isWanted = true;
-                return new RecoveryRun(jangada, cluster.hosts(), folder, plan, sources).run();
+                return new RecoveryRun(jangada, cluster, folder, bound, List.of(), backups).run();
             } finally {
                 if (!isWanted) {
                     recoveries.remove(folder);

@@ -142,6 +142,11 @@ final class PlanOptions {
         }
     }
 
+    /** The options that lead to a backup. */
+    BackupOptions backups() {
+        return backups;
+    }
+
     /** Finds and copies what {@code --from} names. */
     SnapshotSources sources(Jangada jangada) {
         return backups.sources(jangada);

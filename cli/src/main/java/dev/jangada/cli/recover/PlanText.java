@@ -90,6 +90,8 @@ record PlanText(Terminal terminal, RecoveryPlan plan) {
             case SEND_DATA -> RecoverMessage.STEP_SEND_DATA;
             case REPLACE_DATA -> RecoverMessage.STEP_REPLACE_DATA;
             case SET_DATA_ASIDE -> RecoverMessage.STEP_SET_DATA_ASIDE;
+            case RECOVER_EVENTS -> RecoverMessage.STEP_RECOVER_EVENTS;
+            case CHECK_CLUSTER -> RecoverMessage.STEP_CHECK_CLUSTER;
             case REMOVE_MEMBERS -> RecoverMessage.STEP_REMOVE_MEMBERS;
             case JOIN_MEMBER -> RecoverMessage.STEP_JOIN_MEMBER;
             case START_ETCD -> RecoverMessage.STEP_START_ETCD;

@@ -31,8 +31,7 @@ final class RecoverAbortCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterConnection cluster = ClusterConnection.open(jangada, access)) {
-            return RecoveryRun.ofUnfinished(jangada, cluster.hosts(), gone, backups)
-                    .abort();
+            return RecoveryRun.ofUnfinished(jangada, cluster, gone, backups).abort();
         }
     }
 }

@@ -58,6 +58,10 @@ enum RecoverMessage implements Message {
     STEP_SET_DATA_ASIDE,
     /** What a step does. */
     STEP_REMOVE_MEMBERS,
+    /** What a step does. */
+    STEP_RECOVER_EVENTS,
+    /** What a step does. */
+    STEP_CHECK_CLUSTER,
     /** What a step does: hosts. */
     STEP_JOIN_MEMBER,
     /** What a step does: hosts. */
@@ -80,6 +84,16 @@ enum RecoverMessage implements Message {
     TYPE_HOLDER,
     /** Time of a step: seconds. */
     TOOK,
+    /** A long wait: what for, seconds. */
+    WAITING,
+    /** A signal has ended the command. */
+    INTERRUPTED,
+    /** The way forward: hosts, two commands. */
+    NEXT_RESUME,
+    /** The way forward: hosts, command. */
+    NEXT_ABORT,
+    /** The way forward: command, commands. */
+    NEXT_OTHER_DATA,
     /** A rehearsal went well: members, size, revision, seconds. */
     REHEARSED,
     /** A rehearsal does not copy from a host: value of --from. */
@@ -90,14 +104,22 @@ enum RecoverMessage implements Message {
     UNDO,
     /** All is as before. */
     ABORTED,
-    /** Before the commands that delete what the new cluster has left. */
+    /** Before what cannot be undone. */
+    ABORTED_PARTLY,
+    /** Before the directories that were written during the recovery. */
     ABORTED_LEFTOVERS,
+    /** A copy on the workstation is kept: host, path. */
+    LOCAL_COPY,
     /** There is nothing to continue. */
     NOTHING_UNFINISHED,
     /** There was none. */
     NO_RECOVERY,
     /** State: ID, last step, journal. */
     STATE_UNFINISHED,
+    /** State: ID, last step, journal, who runs it, time. */
+    STATE_RUNNING,
+    /** State: ID, last step, journal, who runs it, time. */
+    STATE_ABORTING,
     /** State: ID, last step, journal. */
     STATE_DONE,
     /** State: ID, last step, journal. */
@@ -106,6 +128,12 @@ enum RecoverMessage implements Message {
     REPORT_TITLE,
     /** First sentence: seconds. */
     REPORT_WORKS,
+    /** First sentence: seconds. */
+    REPORT_CHECKS_FAILED,
+    /** First sentence: seconds. */
+    REPORT_ONLY_ETCD,
+    /** First sentence: seconds. */
+    REPORT_WORKS_AS_CHECKED,
     /** Heading of a column. */
     REPORT_STEP,
     /** Revisions: before, after. */
@@ -116,6 +144,22 @@ enum RecoverMessage implements Message {
     REPORT_LEASES,
     /** Leases: names. */
     REPORT_MISSING,
+    /** A check: its result. */
+    CHECK_OK,
+    /** A check: its result. */
+    CHECK_FAILED,
+    /** A check: its result. */
+    CHECK_UNKNOWN,
+    /** After --gone: members, failures that they survive. */
+    REPORT_TOLERANCE,
+    /** After --gone: host, command. */
+    REPORT_REJOIN,
+    /** After --gone: host. */
+    REPORT_REPLACE_KUBESPRAY,
+    /** After --gone: host. */
+    REPORT_REPLACE_KUBEADM,
+    /** Before the directories that must be kept. */
+    REPORT_KEEP,
     /** Before the commands. */
     REPORT_LEFTOVERS
 }

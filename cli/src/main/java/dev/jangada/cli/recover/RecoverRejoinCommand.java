@@ -29,10 +29,6 @@ final class RecoverRejoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return NewRecovery.run(
-                jangada,
-                access,
-                backups.sources(jangada),
-                (hosts, id) -> PlanOptions.joining(jangada, hosts, id, name));
+        return NewRecovery.run(jangada, access, backups, (hosts, id) -> PlanOptions.joining(jangada, hosts, id, name));
     }
 }

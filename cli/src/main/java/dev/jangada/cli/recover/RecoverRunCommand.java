@@ -32,7 +32,6 @@ final class RecoverRunCommand implements Callable<Integer> {
             return new Rehearsal(jangada, access, options.sources(jangada))
                     .run((hosts, id) -> options.rehearsal(jangada, hosts, id));
         }
-        return NewRecovery.run(
-                jangada, access, options.sources(jangada), (hosts, id) -> options.plan(jangada, hosts, id));
+        return NewRecovery.run(jangada, access, options.backups(), (hosts, id) -> options.plan(jangada, hosts, id));
     }
 }

@@ -1,76 +1,160 @@
 package dev.jangada.cli.recover;
 
-import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.hosts.SshCommand;
+import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.Message;
-import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.step.RecoveryReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The report of a recovery in Markdown, in the user's language. */
-record ReportText(Terminal terminal, RecoveryReport report) {
+/**
+ * The report of a recovery in Markdown, in the user's language.
+ *
+ * @param command turns words into a command line for the same cluster
+ */
+record ReportText(
+        Terminal terminal, RecoveryReport report, ClusterConnection cluster, Function<List<String>, String> command) {
+
+    private static final String INDENT = "    ";
 
     String markdown() {
-        RecoveryPlan plan = report.plan();
-        var text = new StringBuilder();
-        line(text, "# " + text(RecoverMessage.REPORT_TITLE, plan.id()));
-        line(text, "");
-        line(text, text(RecoverMessage.REPORT_WORKS, seconds(report.whole().toMillis())));
-        line(text, "");
-        line(text, "| " + text(RecoverMessage.REPORT_STEP) + " | s |");
-        line(text, "|---|---:|");
-        report.steps().forEach((step, took) -> line(text, "| " + step + " | " + seconds(took.toMillis()) + " |"));
-        line(text, "");
-        report.start()
-                .ifPresent(start -> line(
-                        text,
-                        "* "
+        return Stream.of(
+                        List.of("# "
                                 + text(
-                                        RecoverMessage.REPORT_REVISIONS,
-                                        Long.toString(start.restoredRevision()),
-                                        Long.toString(start.revision()))));
-        line(
-                text,
-                "* "
-                        + text(
-                                RecoverMessage.REPORT_EQUAL,
-                                plan.members().size(),
-                                Long.toString(report.data().hash()),
-                                Long.toString(report.data().revision())));
-        if (!report.renewal().renewed().isEmpty()) {
-            line(
-                    text,
-                    "* "
-                            + text(
-                                    RecoverMessage.REPORT_LEASES,
-                                    String.join(", ", report.renewal().renewed())));
-        }
-        if (!report.renewal().missing().isEmpty()) {
-            line(
-                    text,
-                    "* "
-                            + text(
-                                    RecoverMessage.REPORT_MISSING,
-                                    String.join(", ", report.renewal().missing())));
-        }
-        if (report.oldData().values().stream().allMatch(List::isEmpty)) {
-            return text.toString();
-        }
-        line(text, "");
-        line(text, text(RecoverMessage.REPORT_LEFTOVERS));
-        line(text, "");
-        deletions(report.oldData()).forEach(command -> line(text, command));
-        return text.toString();
+                                        RecoverMessage.REPORT_TITLE,
+                                        report.plan().id())),
+                        List.of(text(verdict(), seconds(report.whole()))),
+                        stepTimes(),
+                        etcdFacts(),
+                        report.checks().stream().map(this::check).toList(),
+                        goneHosts(),
+                        oldData())
+                .filter(section -> !section.isEmpty())
+                .map(section -> section.stream().map(Terminal::printable).collect(Collectors.joining("\n", "", "\n")))
+                .collect(Collectors.joining("\n"));
     }
 
-    /** The commands that delete old data, by host. */
-    static List<String> deletions(Map<String, List<String>> directories) {
+    private RecoverMessage verdict() {
+        List<Check> checks = report.checks();
+        if (report.hasFailedChecks()) {
+            return RecoverMessage.REPORT_CHECKS_FAILED;
+        }
+        if (checks.stream().noneMatch(check -> check.subject() == Check.Subject.DATA && check.isOk())) {
+            return RecoverMessage.REPORT_ONLY_ETCD;
+        }
+        return checks.stream().allMatch(Check::isOk)
+                ? RecoverMessage.REPORT_WORKS
+                : RecoverMessage.REPORT_WORKS_AS_CHECKED;
+    }
+
+    private List<String> stepTimes() {
+        var lines = new ArrayList<>(List.of("| " + text(RecoverMessage.REPORT_STEP) + " | s |", "|---|---:|"));
+        report.steps().forEach((step, took) -> lines.add("| " + step + " | " + seconds(took) + " |"));
+        return lines;
+    }
+
+    private List<String> etcdFacts() {
+        var facts = new ArrayList<String>();
+        report.start()
+                .ifPresent(start -> facts.add(text(
+                        RecoverMessage.REPORT_REVISIONS,
+                        Long.toString(start.restoredRevision()),
+                        Long.toString(start.revision()))));
+        facts.add(text(
+                RecoverMessage.REPORT_EQUAL,
+                report.plan().members().size(),
+                Long.toString(report.data().hash()),
+                Long.toString(report.data().revision())));
+        if (!report.renewal().renewed().isEmpty()) {
+            facts.add(text(
+                    RecoverMessage.REPORT_LEASES,
+                    String.join(", ", report.renewal().renewed())));
+        }
+        if (!report.renewal().missing().isEmpty()) {
+            facts.add(text(
+                    RecoverMessage.REPORT_MISSING,
+                    String.join(", ", report.renewal().missing())));
+        }
+        return facts.stream().map(fact -> "* " + fact).toList();
+    }
+
+    private String check(Check check) {
+        RecoverMessage label = switch (check.status()) {
+            case OK -> RecoverMessage.CHECK_OK;
+            case FAILED -> RecoverMessage.CHECK_FAILED;
+            case UNKNOWN -> RecoverMessage.CHECK_UNKNOWN;
+        };
+        return "* " + text(label, check.text().in(terminal.locale()));
+    }
+
+    /** What the remaining members survive, and how to get back to the full number. */
+    private List<String> goneHosts() {
+        List<Host> gone = cluster.hosts().all().stream()
+                .filter(host -> report.plan().gone().contains(host.name()))
+                .toList();
+        if (gone.isEmpty()) {
+            return List.of();
+        }
+        int members = report.plan().members().size();
+        var lines = new ArrayList<>(List.of(text(RecoverMessage.REPORT_TOLERANCE, members, (members - 1) / 2)));
+        for (Host host : gone) {
+            lines.add("");
+            if (host.roles().contains(HostRole.ETCD)) {
+                lines.add("* "
+                        + text(
+                                RecoverMessage.REPORT_REJOIN,
+                                host.name(),
+                                command.apply(List.of("recover", "rejoin", host.name()))));
+            }
+            lines.add("* "
+                    + text(
+                            cluster.inventory().isPresent()
+                                    ? RecoverMessage.REPORT_REPLACE_KUBESPRAY
+                                    : RecoverMessage.REPORT_REPLACE_KUBEADM,
+                            host.name()));
+        }
+        return lines;
+    }
+
+    /** Commands that delete old data are only given where the cluster is known to have all of it. */
+    private List<String> oldData() {
+        var lines = new ArrayList<String>();
+        Map<String, List<String>> kept = new LinkedHashMap<>(report.oldData());
+        kept.keySet().removeIf(report::isSuperseded);
+        if (!kept.isEmpty()) {
+            lines.addAll(List.of("", text(RecoverMessage.REPORT_KEEP), ""));
+            lines.addAll(places(kept));
+        }
+        if (kept.size() < report.oldData().size()) {
+            lines.addAll(List.of("", text(RecoverMessage.REPORT_LEFTOVERS), ""));
+            report.oldData().forEach((host, directories) -> {
+                if (!kept.containsKey(host)) {
+                    SshCommand ssh = cluster.hosts().get(host).sshCommand();
+                    directories.forEach(directory -> lines.add(INDENT + ssh.asRoot("rm", "-rf", directory)));
+                }
+            });
+        }
+        report.localCopy()
+                .ifPresent(copy -> lines.addAll(List.of(
+                        "",
+                        text(RecoverMessage.LOCAL_COPY, report.plan().survivor().orElseThrow(), copy))));
+        return lines.stream().skip(1).toList();
+    }
+
+    /** Directories with their hosts, one on each line. */
+    static List<String> places(Map<String, List<String>> directories) {
         return directories.entrySet().stream()
-                .flatMap(host -> host.getValue().stream()
-                        .map(directory ->
-                                "    ssh " + host.getKey() + " sudo rm -rf " + ShellWords.of(List.of(directory))))
+                .flatMap(host -> host.getValue().stream().map(directory -> INDENT + host.getKey() + ": " + directory))
                 .toList();
     }
 
@@ -78,11 +162,7 @@ record ReportText(Terminal terminal, RecoveryReport report) {
         return terminal.text(message, arguments);
     }
 
-    private static String seconds(long millis) {
-        return Double.toString(Math.round(millis / 100.0) / 10.0);
-    }
-
-    private static void line(StringBuilder text, String line) {
-        text.append(Terminal.printable(line)).append('\n');
+    private static String seconds(Duration time) {
+        return Double.toString(Math.round(time.toMillis() / 100.0) / 10.0);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What all hosts of a cluster have in common and nothing else can replace, as a backup has it: the CAs, the keys that sign tokens of service
@@ -30,8 +31,8 @@ public final class ClusterPki {
     public static final ClusterPki NONE = new ClusterPki(Map.of(), List.of(), List.of(), Map.of(), Optional.empty());
 
     /** Where Kubespray and kubeadm keep them. */
-    private static final List<String> PLACES =
-            List.of("/etc/kubernetes", "/etc/ssl/etcd/ssl", "/etc/etcd", "/etc/etcd.env");
+    private static final List<String> PLACES = List.of(
+            "/etc/kubernetes", "/etc/ssl/etcd/ssl", "/etc/etcd", "/etc/etcd.env", "/etc/systemd/system/etcd.service");
 
     /** The key pair for tokens, also as Kubespray named it before 2.8. */
     private static final Pattern TOKENS = Pattern.compile("sa\\.(key|pub)|service-account-key\\.pem");
@@ -74,10 +75,7 @@ public final class ClusterPki {
     public static ClusterPki read(Map<String, ? extends SavedFiles> hosts, Optional<String> clusterUid, Instant now) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         Map<String, String> addresses = new HashMap<>();
-        hosts.forEach((host, saved) -> PLACES.stream()
-                .flatMap(place -> saved.tree(place).stream())
-                .filter(file -> file.type() == FileType.FILE && file.size() <= LARGEST)
-                .filter(file -> !HostPki.BEFORE.matcher(file.path()).find())
+        hosts.forEach((host, saved) -> Stream.concat(files(saved, PLACES), files(saved, otherDirectories(saved)))
                 .forEach(file -> {
                     byte[] content = content(saved, file);
                     all.putIfAbsent(file.path(), content);
@@ -108,6 +106,18 @@ public final class ClusterPki {
             common.put(keyFile, all.get(keyFile));
         });
         return new ClusterPki(common, authorities, expired, addresses, clusterUid);
+    }
+
+    private static Stream<HostFile> files(SavedFiles saved, List<String> places) {
+        return places.stream()
+                .flatMap(place -> saved.tree(place).stream())
+                .filter(file -> file.type() == FileType.FILE && file.size() <= LARGEST)
+                .filter(file -> !HostPki.BEFORE.matcher(file.path()).find());
+    }
+
+    private static List<String> otherDirectories(SavedFiles saved) {
+        return CertificateDirectories.outside(
+                PLACES, files(saved, PLACES).flatMap(file -> CertificateDirectories.namedIn(content(saved, file))));
     }
 
     private static boolean isEncryption(byte[] content) {

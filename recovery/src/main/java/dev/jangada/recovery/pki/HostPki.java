@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The certificates and keys of a host, compared with the CAs and keys of its cluster in a backup. The files are read once; they may have
@@ -29,7 +30,9 @@ public final class HostPki {
             "/etc/ssl/etcd/ssl",
             "/etc/etcd",
             "/etc/etcd.env",
+            "/etc/systemd/system/etcd.service",
             "/etc/calico/certs",
+            "/etc/cilium/certs",
             "/etc/nginx/nginx.conf",
             "/etc/haproxy",
             "/etc/keepalived",
@@ -67,11 +70,20 @@ public final class HostPki {
      */
     public static HostPki read(ConnectedHost root, ClusterPki pki, Map<String, String> moved) {
         var host = new HostPki(root, pki, moved);
-        List<HostFile> all = root.files().walk(PLACES).stream()
+        host.readAll(PLACES);
+        // A worker has no settings that name the directory of etcd's certificates, but the backup has.
+        Stream<String> named = Stream.concat(
+                host.files.values().stream().flatMap(CertificateDirectories::namedIn),
+                pki.authorities().stream().map(authority -> authority.file().replaceFirst("/[^/]*$", "")));
+        host.readAll(CertificateDirectories.outside(PLACES, named));
+        return host;
+    }
+
+    private void readAll(List<String> places) {
+        List<HostFile> all = root.files().walk(places).stream()
                 .filter(file -> file.type() == FileType.FILE && file.size() <= LARGEST)
                 .toList();
-        root.files().readEach(all, host::add);
-        return host;
+        root.files().readEach(all, this::add);
     }
 
     private void add(HostFile file, byte[] content) {

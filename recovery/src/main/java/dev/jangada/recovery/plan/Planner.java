@@ -61,10 +61,10 @@ public final class Planner {
 
     private RecoveryPlan plan() {
         survey.hosts().forEach(hostChecks::checkAccess);
-        if (diagnosis.hasQuorum() && !choices.namesData()) {
-            return repairRunningCluster(diagnosis.reference().orElseThrow());
-        }
-        return createNewCluster(diagnosis.hasQuorum() ? RecoveryCase.WRONG_DATA : diagnosis.caseWithoutQuorum());
+        RecoveryPlan plan = diagnosis.hasQuorum() && !choices.namesData()
+                ? repairRunningCluster(diagnosis.reference().orElseThrow())
+                : createNewCluster(diagnosis.hasQuorum() ? RecoveryCase.WRONG_DATA : diagnosis.caseWithoutQuorum());
+        return present.stream().anyMatch(host -> host.is(HostRole.CONTROL_PLANE)) ? plan.withChecks() : plan;
     }
 
     /** The plan in which lost members join the running cluster again, without their old data. */
@@ -307,7 +307,7 @@ public final class Planner {
                     survey.pki().different().isEmpty() ? null : survey.pki().different();
                 case COPY_DATA -> survivor.stream().map(HostSurvey::name).toList();
                 case WRITE_DATA, COMPARE_DATA, AWAIT_LEASES -> List.of();
-                case SET_DATA_ASIDE, REMOVE_MEMBERS, JOIN_MEMBER -> null;
+                case SET_DATA_ASIDE, RECOVER_EVENTS, REMOVE_MEMBERS, JOIN_MEMBER, CHECK_CLUSTER -> null;
             };
             if (hosts == null) {
                 continue;

@@ -131,7 +131,7 @@ public record RecoveryPlan(
                 gone,
                 moved,
                 members,
-                steps,
+                events.isEmpty() ? steps : stepsWith(StepType.RECOVER_EVENTS),
                 obstacles,
                 warnings,
                 outage,
@@ -160,6 +160,28 @@ public record RecoveryPlan(
                 staleMembers,
                 eventsMembers,
                 hosts,
+                target);
+    }
+
+    /** The same plan, with a step that checks the cluster as its users see it. */
+    public RecoveryPlan withChecks() {
+        return new RecoveryPlan(
+                id,
+                type,
+                survivor,
+                source,
+                token,
+                seenRevision,
+                gone,
+                moved,
+                members,
+                stepsWith(StepType.CHECK_CLUSTER),
+                obstacles,
+                warnings,
+                outage,
+                staleMembers,
+                eventsMembers,
+                supersededHosts,
                 target);
     }
 

@@ -22,6 +22,8 @@ public enum StepType {
     REPLACE_DATA("replace-data"),
     /** Moves the old data aside. */
     SET_DATA_ASIDE("set-data-aside"),
+    /** Starts the separate etcd for events again, empty, if it has no majority or got new certificates. */
+    RECOVER_EVENTS("recover-events"),
     /** Removes stale entries from the member list of the running cluster. */
     REMOVE_MEMBERS("remove-members"),
     /** Starts etcd. */
@@ -34,6 +36,8 @@ public enum StepType {
     START_CONTROL_PLANE("start-control-plane"),
     /** Waits until controllers and nodes renew their leases. */
     AWAIT_LEASES("await-leases"),
+    /** Checks API servers, data, system Pods, DNS and a kubeconfig. */
+    CHECK_CLUSTER("check-cluster"),
     /** Lets other recoveries use a host again. */
     UNLOCK("unlock");
 

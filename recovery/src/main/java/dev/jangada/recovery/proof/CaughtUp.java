@@ -2,6 +2,7 @@ package dev.jangada.recovery.proof;
 
 import dev.jangada.etcd.client.MemberChanges;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,10 +19,12 @@ public final class CaughtUp {
      * Gives a learner its vote as soon as etcd allows it: when it has nearly all entries of the leader.
      *
      * @param id the learner
+     * @param host its host, for messages
      * @throws Problem if it does not get so far in ten minutes
      */
-    public static void promote(MemberChanges changes, long id) {
-        var _ = Waiting.until(
+    public static void promote(MemberChanges changes, long id, String host, Waiting waiting) {
+        var _ = waiting.until(
+                LocalizedMessage.of(ProofMessage.WAIT_LEARNER, host),
                 LIMIT,
                 () -> {
                     changes.promote(id);

@@ -5,6 +5,7 @@ import dev.jangada.etcd.client.HashKvResponse;
 import dev.jangada.etcd.client.MemberHealth;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.MemberConnection;
 import java.time.Duration;
@@ -30,8 +31,8 @@ public record EqualData(long revision, long hash, String leader) {
      *
      * @throws Problem if they are not up in two minutes, or their data differ
      */
-    public static EqualData await(List<MemberConnection> members) {
-        return Waiting.until(LIMIT, () -> compare(members), last -> {
+    public static EqualData await(List<MemberConnection> members, Waiting waiting) {
+        return waiting.until(LocalizedMessage.of(ProofMessage.WAIT_MEMBERS), LIMIT, () -> compare(members), last -> {
             last.filter(problem -> problem.message() == ProofMessage.DATA_DIFFER)
                     .ifPresent(differ -> {
                         throw differ;

@@ -1,6 +1,7 @@
 package dev.jangada.recovery.proof;
 
 import dev.jangada.recovery.proof.Leases.Renewal;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ public final class Evidence {
 
     private @Nullable EqualData data;
     private @Nullable Renewal renewal;
+    private List<Check> checks = List.of();
 
     /** Adds the comparison of all members. */
     public synchronized void add(EqualData found) {
@@ -18,6 +20,16 @@ public final class Evidence {
     /** Adds the renewed leases. */
     public synchronized void add(Renewal found) {
         renewal = found;
+    }
+
+    /** Adds the checks of the cluster. */
+    public synchronized void add(List<Check> found) {
+        checks = List.copyOf(found);
+    }
+
+    /** The checks of the cluster; none if the plan has no such step. */
+    public synchronized List<Check> checks() {
+        return checks;
     }
 
     /** The comparison of all members. */

@@ -2,6 +2,7 @@ package dev.jangada.recovery.proof;
 
 import dev.jangada.etcd.client.StoredKey;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.MemberConnection;
 import java.time.Duration;
@@ -70,11 +71,12 @@ public record Leases(MemberConnection member) {
      * @return empty lists if there are no leases, because etcd does not serve Kubernetes
      * @throws Problem if the control plane does not come back in three minutes
      */
-    public Renewal awaitRenewed(long start, Collection<String> gone) {
+    public Renewal awaitRenewed(long start, Collection<String> gone, Waiting waiting) {
         if (list(PREFIX).isEmpty()) {
             return new Renewal(List.of(), List.of());
         }
-        Renewal alive = Waiting.until(
+        Renewal alive = waiting.until(
+                LocalizedMessage.of(ProofMessage.WAIT_CONTROLLERS),
                 LIMIT,
                 () -> Optional.of(now(start))
                         .filter(renewal -> renewal.renewed().containsAll(NAMES)),
@@ -85,7 +87,14 @@ public record Leases(MemberConnection member) {
                                 last.orElse(null), ExitCode.FAILED, ProofMessage.NO_LEASE, LIMIT.toSeconds())));
         return gone.containsAll(alive.missing())
                 ? alive
-                : Waiting.until(
+                : waiting.until(
+                        LocalizedMessage.of(
+                                ProofMessage.WAIT_NODES,
+                                String.join(
+                                        ", ",
+                                        alive.missing().stream()
+                                                .filter(node -> !gone.contains(node))
+                                                .toList())),
                         LAST_NODES,
                         () -> Optional.of(now(start)).filter(renewal -> gone.containsAll(renewal.missing())),
                         last -> now(start));

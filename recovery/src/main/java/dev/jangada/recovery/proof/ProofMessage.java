@@ -2,7 +2,7 @@ package dev.jangada.recovery.proof;
 
 import dev.jangada.problem.Message;
 
-/** Why a recovered cluster does not work. */
+/** What a recovery waits for, and what its checks find. */
 public enum ProofMessage implements Message {
     /** The members are not up in time: seconds, last problem. */
     NOT_UP,
@@ -11,5 +11,67 @@ public enum ProofMessage implements Message {
     /** A new member does not get the data: minutes, last problem. */
     NOT_CAUGHT_UP,
     /** No lease was renewed in time: seconds. */
-    NO_LEASE
+    NO_LEASE,
+    /** What is waited for: host. */
+    WAIT_LEARNER,
+    /** What is waited for. */
+    WAIT_MEMBERS,
+    /** What is waited for. */
+    WAIT_CONTROLLERS,
+    /** What is waited for: nodes. */
+    WAIT_NODES,
+    /** What is waited for: host. */
+    WAIT_API_SERVER,
+    /** What is waited for. */
+    WAIT_PODS,
+    /** What is waited for. */
+    WAIT_DNS,
+    /** A file or program is missing: name, host. */
+    NO_FILE,
+    /** kubectl cannot ask: host, error. */
+    KUBECTL_UNUSABLE,
+    /** A request failed: host, error. */
+    KUBECTL_FAILED,
+    /** etcd has no Kubernetes cluster. */
+    NO_KUBERNETES,
+    /** Why nothing else was checked. */
+    NO_API_SERVER,
+    /** A check: host, URL. */
+    API_SERVER_LIVE,
+    /** A check: host, reason. */
+    API_SERVER_DOWN,
+    /** A check: reason. */
+    API_SERVER_UNKNOWN,
+    /** A check: UID, revision. */
+    DATA_SERVED,
+    /** A check: host, UID, revision. */
+    DATA_OTHER,
+    /** A check: reason. */
+    DATA_UNKNOWN,
+    /** Why the data is not confirmed. */
+    NEW_NAMESPACE,
+    /** A check: number of Pods. */
+    PODS_READY,
+    /** A check: number, names. */
+    PODS_NOT_READY,
+    /** A check: reason. */
+    PODS_UNKNOWN,
+    /** Why Pods were not checked. */
+    NO_PODS,
+    /** A check: address, name. */
+    DNS_ANSWERS,
+    /** A check: address, name, host. */
+    DNS_SILENT,
+    /** A check: reason. */
+    DNS_UNKNOWN,
+    /** Why DNS was not checked. */
+    NO_DNS_SERVICE,
+    /** A check: file. */
+    KUBECONFIG_WORKS,
+    /** A check: file, the user's file. */
+    KUBECONFIG_INSTEAD,
+    /** A check: host, URL. */
+    KUBECONFIG_ON_HOST,
+    /** A check: reason. */
+    KUBECONFIG_UNKNOWN
 }

@@ -1,5 +1,7 @@
 package dev.jangada.recovery.service;
 
+import java.util.List;
+
 /**
  * The etcd of a host.
  *
@@ -42,6 +44,27 @@ public record EtcdService(HostScripts scripts, String unit, String dataDirectory
      */
     public void join(String initialCluster) {
         var _ = scripts.run(EtcdService.class, "etcd.sh", "join", unit, dataDirectory, settings, initialCluster);
+    }
+
+    /** Whether this recovery has ever started it as a new member, even if that was undone. */
+    public boolean hasJoined() {
+        return asks("has-joined");
+    }
+
+    /**
+     * Starts the service without data, as a member of a new cluster.
+     *
+     * @param initialCluster as for {@link #join}
+     * @param token a cluster token that was never used before
+     */
+    public void startEmpty(String initialCluster, String token) {
+        var _ = scripts.run(
+                EtcdService.class, "etcd.sh", "start-empty", unit, dataDirectory, settings, initialCluster, token);
+    }
+
+    /** Watches for it to fail while it starts. */
+    public List<StartupWatch> watch() {
+        return unit.isEmpty() ? StartupWatch.ofStaticPod(scripts, "etcd") : List.of(StartupWatch.ofUnit(scripts, unit));
     }
 
     /** Stops it again if this recovery has started it. */

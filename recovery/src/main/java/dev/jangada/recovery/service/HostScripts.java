@@ -13,13 +13,19 @@ import java.util.List;
  *
  * @param root the host, with root's rights
  * @param run the ID of the recovery
+ * @param isForEvents whether the scripts work on the separate etcd for events, whose progress is recorded apart
  */
-public record HostScripts(ConnectedHost root, String run) {
+public record HostScripts(ConnectedHost root, String run, boolean isForEvents) {
 
     /** systemd waits 90 s for a service that does not stop. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private static final String FUNCTIONS = HostScript.text(HostScripts.class, "functions.sh");
+
+    /** Scripts for the main etcd and the control plane. */
+    public HostScripts(ConnectedHost root, String run) {
+        this(root, run, false);
+    }
 
     /**
      * Runs a script.
@@ -32,8 +38,14 @@ public record HostScripts(ConnectedHost root, String run) {
      * @throws dev.jangada.problem.Problem if it fails
      */
     public String run(Class<?> owner, String name, String verb, String... arguments) {
-        var words = new ArrayList<>(
-                List.of("sh", "-c", FUNCTIONS + HostScript.text(owner, name), name, verb, run, HostScript.WHO));
+        var words = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                FUNCTIONS + HostScript.text(owner, name),
+                isForEvents ? "events-" + name : name,
+                verb,
+                run,
+                HostScript.WHO));
         words.addAll(List.of(arguments));
         return root.output(new Command(words, Command.Input.NONE, LIMIT));
     }

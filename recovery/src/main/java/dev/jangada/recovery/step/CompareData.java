@@ -2,10 +2,7 @@ package dev.jangada.recovery.step;
 
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.plan.PlannedMember;
-import dev.jangada.recovery.proof.EqualData;
 import dev.jangada.recovery.proof.Leases;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Waits until all members are up, and compares their data. Then leases of controllers that have ended are deleted: new ones would wait until
@@ -21,19 +18,12 @@ record CompareData(Workplace work) implements Step {
 
     @Override
     public void run() {
-        List<MemberConnection> members = new ArrayList<>();
-        try {
-            for (PlannedMember member : work.plan().members()) {
-                members.add(work.connect(member));
+        work.evidence().add(work.awaitEqualData(work.plan().members()));
+        if (work.plan().isNewCluster()) {
+            PlannedMember first = work.plan().members().getFirst();
+            try (MemberConnection member = work.connect(first)) {
+                new Leases(member).deleteOfControllers(work.data(first).start().revision());
             }
-            work.evidence().add(EqualData.await(members));
-            if (work.plan().isNewCluster()) {
-                String host = work.plan().members().getFirst().host();
-                new Leases(members.getFirst())
-                        .deleteOfControllers(work.data(host).start().revision());
-            }
-        } finally {
-            members.forEach(MemberConnection::close);
         }
     }
 

@@ -77,6 +77,11 @@ record DataDirectory(HostScripts scripts, String path, String log, String unit) 
         run("set-aside");
     }
 
+    /** Moves aside what the member has written since its old data was set aside. */
+    void takeOut() {
+        run("take-out");
+    }
+
     /** Puts the old data back in its place. What is there instead is kept beside it. */
     void putBack() {
         run("put-back");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** The recoveries that were run from this machine, each with its plan, its journal and copies of the data. */
 public final class Recoveries {
@@ -56,10 +57,15 @@ public final class Recoveries {
         folders.remove(folder);
     }
 
-    /** The folder of the newest recovery that has a plan. */
-    public Optional<JournalFolder> newest() {
+    /**
+     * The folder of the newest recovery of one cluster.
+     *
+     * @param isOfCluster whether a recovery belongs to that cluster
+     */
+    public Optional<JournalFolder> newest(BiPredicate<JournalFolder, RecoveryPlan> isOfCluster) {
         return folders.list().reversed().stream()
                 .filter(folder -> Files.exists(planFile(folder)))
+                .filter(folder -> isOfCluster.test(folder, plan(folder)))
                 .findFirst();
     }
 

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.files.journal.Journal;
 import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.RecoveryHosts;
@@ -16,6 +19,8 @@ import dev.jangada.recovery.plan.PlannedStep;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
 import dev.jangada.recovery.proof.Evidence;
+import dev.jangada.recovery.proof.Waiting;
+import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.recovery.source.SourceFiles;
 import dev.jangada.recovery.step.Steps.HostStep;
 import java.io.IOException;
@@ -23,8 +28,9 @@ import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -53,13 +59,30 @@ public final class Recovery {
             RecoveryHosts hosts,
             SourceFiles sources,
             RecoveryListener listener) {
+        this(plan, folder, hosts, sources, List::of, listener);
+    }
+
+    /**
+     * Prepares a recovery that tries the user's kubeconfigs at the end.
+     *
+     * @param kubeconfigs as {@link WorkingKubeconfig#candidates} finds them
+     */
+    public Recovery(
+            RecoveryPlan plan,
+            JournalFolder folder,
+            RecoveryHosts hosts,
+            SourceFiles sources,
+            Supplier<List<KubeconfigContext>> kubeconfigs,
+            RecoveryListener listener) {
         this.work = new Workplace(
                 plan,
                 hosts,
                 folder.path(),
                 sources,
                 new PlannedPki(() -> plan.source().map(sources::pki).orElse(ClusterPki.NONE)),
-                new Evidence());
+                new Evidence(),
+                new Waiting(listener::waits),
+                kubeconfigs);
         this.folder = folder;
         this.listener = listener;
     }
@@ -91,7 +114,6 @@ public final class Recovery {
                 run(planned, Steps.of(work, planned), journal);
             }
             RecoveryReport report = RecoveryReport.of(work, folder);
-            work.deleteCopies();
             note(journal, RecoveryState.DONE.code());
             return report;
         } catch (IOException e) {
@@ -176,18 +198,47 @@ public final class Recovery {
             note(journal, type, step, "end");
         } catch (Problem problem) {
             note(journal, type, step, "failed");
-            throw new Problem(problem, problem.exitCode(), StepMessage.STEP_FAILED, type.code(), problem);
+            throw failure(type, step, problem);
         }
+    }
+
+    private Problem failure(StepType type, HostStep step, Problem problem) {
+        if (problem.message() == StepMessage.SURVIVOR_GONE) {
+            return problem;
+        }
+        if (problem.exitCode() == ExitCode.CORRUPT && (type == StepType.COPY_DATA || type == StepType.WRITE_DATA)) {
+            Optional<String> source = work.plan().source();
+            return new Problem(
+                    problem,
+                    ExitCode.CORRUPT,
+                    source.isPresent() ? StepMessage.SOURCE_DAMAGED : StepMessage.HOST_DATA_DAMAGED,
+                    source.map(ChosenSource::label).or(work.plan()::survivor).orElseThrow(),
+                    problem);
+        }
+        return new Problem(problem, problem.exitCode(), StepMessage.STEP_FAILED, place(type, step), problem);
+    }
+
+    private static LocalizedMessage place(StepType type, HostStep step) {
+        return LocalizedMessage.of(
+                step.host().isPresent() ? StepMessage.STEP_ON_HOST : StepMessage.STEP,
+                type.code(),
+                step.host().orElse(""));
+    }
+
+    /** Whether a failure of {@link #run} is in the chosen data, so that continuing would fail again. */
+    public static boolean needsOtherData(Problem failure) {
+        return Set.<Message>of(StepMessage.SURVIVOR_GONE, StepMessage.SOURCE_DAMAGED, StepMessage.HOST_DATA_DAMAGED)
+                .contains(failure.message());
     }
 
     /**
      * Puts every host back as it was before the recovery, last steps first. Old data gets its place again. Each step takes back what the host
      * says, because another machine may have done it.
      *
-     * @return where data of the new cluster is kept, by host
+     * @return where data of the new cluster is kept, and what cannot be undone
      * @throws Problem with the step that failed; it can be repeated
      */
-    public Map<String, List<String>> abort() {
+    public AbortReport abort() {
         requireHosts();
         try (FileChannel _ = folder.lock();
                 Journal journal = Journal.open(folder.journal())) {
@@ -200,7 +251,7 @@ public final class Recovery {
             own.hostsOf(StepType.LOCK).forEach(host -> new Lock(work, host).run());
             for (PlannedStep planned : own.steps().reversed()) {
                 // Only what was changed on hosts is taken back.
-                if (planned.hosts().isEmpty()
+                if ((planned.hosts().isEmpty() && (planned.type() != StepType.RECOVER_EVENTS || !others.isEmpty()))
                         || planned.type() == StepType.COPY_DATA
                         || planned.type() == StepType.UNLOCK) {
                     continue;
@@ -210,10 +261,9 @@ public final class Recovery {
                 Workers.forEach(Steps.of(work, planned), PARALLEL, step -> undo(planned.type(), step, journal));
                 listener.ends(planned, Duration.ofNanos(System.nanoTime() - begin));
             }
-            Map<String, List<String>> kept = work.leftovers();
-            work.deleteCopies();
+            var report = new AbortReport(work.leftovers(), work.deleteCopies(true), AbortReport.removedMembers(work));
             note(journal, RecoveryState.ABORTED.code());
-            return kept;
+            return report;
         } catch (IOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
@@ -225,7 +275,7 @@ public final class Recovery {
             step.step().undo();
         } catch (Problem problem) {
             note(journal, type, step, "failed");
-            throw new Problem(problem, problem.exitCode(), StepMessage.UNDO_FAILED, type.code(), problem);
+            throw new Problem(problem, problem.exitCode(), StepMessage.UNDO_FAILED, place(type, step), problem);
         }
         note(journal, type, step, "undone");
     }

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.kube.model.Json;
 import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.EqualData;
 import dev.jangada.recovery.proof.Leases.Renewal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ import java.util.Optional;
  * @param data the comparison of all members
  * @param renewal the renewed leases
  * @param oldData the directories with old data, by their host
+ * @param checks what users of the cluster see
+ * @param localCopy the copy of old data on this workstation, if its host is gone
  */
 public record RecoveryReport(
         RecoveryPlan plan,
@@ -28,11 +32,13 @@ public record RecoveryReport(
         Optional<DataStart> start,
         EqualData data,
         Renewal renewal,
-        Map<String, List<String>> oldData) {
+        Map<String, List<String>> oldData,
+        List<Check> checks,
+        Optional<Path> localCopy) {
 
     private static final int FORMAT = 1;
 
-    /** Reads the journal of a recovery that has ended. */
+    /** Reads the journal of a recovery that has ended, and deletes this workstation's copies of the data. */
     static RecoveryReport of(Workplace work, JournalFolder folder) {
         RecoveryPlan plan = work.plan();
         return new RecoveryReport(
@@ -44,7 +50,22 @@ public record RecoveryReport(
                         : Optional.empty(),
                 work.evidence().data().orElseThrow(),
                 work.evidence().renewal().orElse(new Renewal(List.of(), List.of())),
-                work.leftovers());
+                work.leftovers(),
+                work.evidence().checks(),
+                work.deleteCopies(false));
+    }
+
+    /** Whether a check has found something that does not work. */
+    public boolean hasFailedChecks() {
+        return checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED);
+    }
+
+    /** Whether the old data of a host may be deleted: the cluster is known to have all of it, and no check speaks against that. */
+    public boolean isSuperseded(String host) {
+        boolean isRecovered = plan.source().isEmpty() && plan.survivor().equals(Optional.of(host));
+        return (isRecovered || plan.supersededHosts().contains(host))
+                && !hasFailedChecks()
+                && checks.stream().allMatch(check -> check.subject() != Check.Subject.DATA || check.isOk());
     }
 
     /** All steps together. */
@@ -79,6 +100,14 @@ public record RecoveryReport(
             ArrayNode array = old.putArray(host);
             directories.forEach(array::add);
         });
+        ArrayNode results = root.putArray("checks");
+        checks.forEach(check -> results.addObject()
+                .put("check", check.subject().code())
+                .put("status", check.status().code())
+                .put("message", check.text().toString()));
+        ArrayNode gone = root.putArray("gone");
+        plan.gone().forEach(gone::add);
+        localCopy.ifPresent(copy -> root.put("localCopy", copy.toString()));
         return root;
     }
 

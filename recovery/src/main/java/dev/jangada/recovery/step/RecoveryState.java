@@ -3,8 +3,10 @@ package dev.jangada.recovery.step;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.files.journal.Journal;
 import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.recovery.plan.StepType;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** How far a recovery has come, from its journal on this machine. */
@@ -34,6 +36,19 @@ public enum RecoveryState {
                         .filter(state -> state.code.equals(last.path("event").asText()))
                         .findFirst())
                 .orElse(UNFINISHED);
+    }
+
+    /** Whether the journal shows that the recovery has locked a host. */
+    static boolean hasLocked(JournalFolder folder) {
+        var found = new AtomicBoolean();
+        Journal.read(folder.journal(), line -> {
+            JsonNode entry = line.document();
+            if (entry.path("step").asText().equals(StepType.LOCK.code())
+                    && entry.path("event").asText().equals("end")) {
+                found.set(true);
+            }
+        });
+        return found.get();
     }
 
     /** The code of the last step in the journal. */

@@ -21,6 +21,8 @@ final class Steps {
     static List<HostStep> of(Workplace work, PlannedStep planned) {
         return switch (planned.type()) {
             case WRITE_DATA -> here(new WriteData(work));
+            case RECOVER_EVENTS -> here(new RecoverEvents(work));
+            case CHECK_CLUSTER -> here(new CheckCluster(work));
             case REMOVE_MEMBERS -> here(new RemoveMembers(work));
             case COMPARE_DATA -> here(new CompareData(work));
             case AWAIT_LEASES -> here(new AwaitLeases(work));
@@ -60,7 +62,7 @@ final class Steps {
             case START_ETCD -> new StartEtcd(work, host);
             case START_CONTROL_PLANE -> new StartControlPlane(work, host);
             case UNLOCK -> new Unlock(work, host);
-            case COPY_DATA, WRITE_DATA, REMOVE_MEMBERS, COMPARE_DATA, AWAIT_LEASES ->
+            case COPY_DATA, WRITE_DATA, RECOVER_EVENTS, CHECK_CLUSTER, REMOVE_MEMBERS, COMPARE_DATA, AWAIT_LEASES ->
                 throw new IllegalArgumentException(type.code());
         };
     }

@@ -2,24 +2,33 @@ package dev.jangada.recovery.step;
 
 import dev.jangada.files.Directories;
 import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.RecoveryHosts;
 import dev.jangada.recovery.pki.ClusterPki;
 import dev.jangada.recovery.plan.PlannedMember;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.proof.EqualData;
 import dev.jangada.recovery.proof.Evidence;
+import dev.jangada.recovery.proof.Waiting;
 import dev.jangada.recovery.service.ControlPlaneService;
 import dev.jangada.recovery.service.EtcdService;
 import dev.jangada.recovery.service.HostScripts;
+import dev.jangada.recovery.service.StartupWatch;
 import dev.jangada.recovery.source.SourceFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What all steps of a recovery work with.
@@ -30,6 +39,8 @@ import java.util.Map;
  * @param sources copies the data that the user has chosen
  * @param plannedPki the CAs and keys of the backup that the user has chosen
  * @param evidence collects what shows that it worked
+ * @param waiting reports long waits
+ * @param kubeconfigs the kubeconfigs of the user, which are tried at the end
  */
 record Workplace(
         RecoveryPlan plan,
@@ -37,7 +48,9 @@ record Workplace(
         Path folder,
         SourceFiles sources,
         PlannedPki plannedPki,
-        Evidence evidence) {
+        Evidence evidence,
+        Waiting waiting,
+        Supplier<List<KubeconfigContext>> kubeconfigs) {
 
     private static final Duration ANSWER = Duration.ofSeconds(5);
 
@@ -69,18 +82,55 @@ record Workplace(
     }
 
     EtcdService etcd(String host) {
-        PlannedMember member = member(host);
+        return etcd(member(host));
+    }
+
+    /** The service of a member of the main etcd, or of the one for events. */
+    EtcdService etcd(PlannedMember member) {
         return new EtcdService(
-                scripts(host),
+                scripts(member),
                 member.unit(),
                 member.dataDirectory(),
                 member.settings().orElse(""));
     }
 
     DataDirectory data(String host) {
-        PlannedMember member = member(host);
+        return data(member(host));
+    }
+
+    DataDirectory data(PlannedMember member) {
         return new DataDirectory(
-                scripts(host), member.dataDirectory(), member.separateLog().orElse(""), member.unit());
+                scripts(member), member.dataDirectory(), member.separateLog().orElse(""), member.unit());
+    }
+
+    private HostScripts scripts(PlannedMember member) {
+        return new HostScripts(
+                hosts.get(member.host()).asRoot(),
+                plan.id(),
+                plan.eventsMembers().contains(member));
+    }
+
+    /** Waits until these members are up and have the same data, unless one of them keeps exiting. */
+    EqualData awaitEqualData(List<PlannedMember> members) {
+        List<StartupWatch> watches = members.stream()
+                .flatMap(member -> etcd(member).watch().stream())
+                .toList();
+        List<MemberConnection> connections = new ArrayList<>();
+        try {
+            members.forEach(member -> connections.add(connect(member)));
+            return EqualData.await(connections, waiting.unless(() -> StartupWatch.firstFailure(watches)));
+        } finally {
+            connections.forEach(MemberConnection::close);
+        }
+    }
+
+    /** The names of the hosts with an API server, except those that are gone. */
+    List<String> controlPlaneNodes() {
+        return hosts.all().stream()
+                .filter(host -> host.roles().contains(HostRole.CONTROL_PLANE))
+                .map(Host::name)
+                .filter(host -> !plan.gone().contains(host))
+                .toList();
     }
 
     PlannedMember member(String host) {
@@ -95,10 +145,20 @@ record Workplace(
     /**
      * Deletes this machine's copies of the data, which have all Secrets in plain text. The hosts keep the old data.
      *
+     * @param isAborted whether the cluster does not get the new data
+     * @return the copy that is kept, because its host is gone and it may be the last one
      * @throws dev.jangada.problem.Problem if that fails
      */
-    void deleteCopies() {
+    Optional<Path> deleteCopies(boolean isAborted) {
+        Optional<Path> kept = plan.survivor()
+                .filter(host -> plan.gone().contains(host)
+                        && (isAborted || plan.source().isPresent()))
+                .map(_ -> copy())
+                .filter(copy -> Files.isDirectory(copy.resolve("member")));
         for (Path copy : List.of(source(), copy(), made())) {
+            if (kept.equals(Optional.of(copy))) {
+                continue;
+            }
             try {
                 Directories.delete(unfinished(copy));
                 Directories.delete(copy);
@@ -106,6 +166,7 @@ record Workplace(
                 throw JournalFolder.cannotWrite(copy, e);
             }
         }
+        return kept;
     }
 
     /** Old data and certificates that this recovery has left on the hosts, by their host. */
@@ -116,6 +177,9 @@ record Workplace(
             if (plan.member(host).isPresent()) {
                 left.addAll(data(host).oldData());
             }
+            plan.eventsMembers().stream()
+                    .filter(member -> member.host().equals(host))
+                    .forEach(member -> left.addAll(data(member).oldData()));
             if (plan.isOn(StepType.RESTORE_CERTIFICATES, host)) {
                 left.addAll(new RestoreCertificates(this, host).oldFiles());
             }

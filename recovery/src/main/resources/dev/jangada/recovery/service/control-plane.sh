@@ -32,6 +32,7 @@ case $verb in
     : >"$state/control-plane-started"
     if [ -n "$units" ]; then
       release $units
+      systemctl reset-failed $units 2>/dev/null || :
       systemctl start --no-block $units
     fi
     ;;

@@ -1,17 +1,18 @@
-# Stops and starts etcd. Arguments: UNIT DATA_DIRECTORY SETTINGS [INITIAL_CLUSTER]. The unit is empty if kubelet runs etcd as a static pod.
+# Stops and starts etcd. Arguments: UNIT DATA_DIRECTORY SETTINGS [INITIAL_CLUSTER [TOKEN]]. The unit is empty if kubelet runs etcd as a static pod.
 # SETTINGS is the environment file of a container or the manifest of a static pod, and empty for others.
 unit=$1 database=$2/member/snap/db settings=$3
+started=$state/${prefix}etcd-started
 # etcd keeps its database locked, in whatever container it runs.
 is_used() { [ -f "$database" ] && ! flock -s -n "$database" true; }
 is_stopped() {
   if [ -n "$unit" ]; then is_down "$unit" || return 1; elif [ -n "$(processes etcd)" ]; then return 1; fi
   ! is_used
 }
-is_started() { [ -e "$state/etcd-started" ] && is_running "${unit:-kubelet.service}"; }
+is_started() { [ -e "$started" ] && is_running "${unit:-kubelet.service}"; }
 # Behind all other drop-ins, because the last one decides. It stays over a reboot: a member that does not have its data yet would begin a
 # cluster of its own.
 first_start=/etc/systemd/system/$unit.d/zz-jangada-recovery.conf
-variables=$state/first-start.env
+variables=$state/${prefix}first-start.env
 command=
 
 # Settings that only the first start has. Arguments: NAME=VALUE...
@@ -33,13 +34,50 @@ set_for_first_start() {
   } | save "$first_start"
 }
 
-in_sed() { printf %s "$1" | sed 's/[&|\\]/\\&/g'; }
+in_sed() { printf %s "$1" | sed 's/[&|#\\]/\\&/g'; }
 
-# Prints the service's command with the members of now, if it names members: a flag counts more than a variable. Argument: INITIAL_CLUSTER
-command_to_join() {
-  systemctl cat "$unit" | sed -e ':a' -e '/\\$/{N;s/\\\n/ /;ba' -e '}' | sed -n 's/^ExecStart=//p' | tail -n 1 \
-    | sed -n -E -e "s|(--?initial-cluster-state[= ]+[\"']?)[^ \"']+|\\1existing|" \
-      -e "s|(--?initial-cluster[= ]+[\"']?)[^ \"']+|\\1$(in_sed "$1")|" -e 't found' -e d -e ': found' -e p
+# Prints the variables of the service or container, one on each line.
+environment() {
+  systemctl show -p Environment "$unit" | sed 's/^Environment=//' | tr ' ' '\n'
+  { systemctl show -p EnvironmentFiles "$unit" | sed -n 's/^EnvironmentFiles=\(.*\) (ignore.*/\1/p'; echo "$settings"; } \
+    | xargs -r grep -hs '^[^#]' || :
+}
+
+# With this check, members that all start at once wait 15 s for each other. The recovery compares their data itself. The variable is only
+# overridden where it is set: etcd refuses it beside the flag or the feature gate.
+without_corruption_check() {
+  ! environment | grep -q '^ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=' || echo ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=false
+}
+
+# Changes settings for the first start in the place where the service has them, because etcd refuses a flag together with its variable.
+# Arguments: FLAG=VALUE...
+override_for_first_start() {
+  original=$(systemctl cat "$unit" | sed -e ':a' -e '/\\$/{N;s/\\\n/ /;ba' -e '}' | sed -n 's/^ExecStart=//p' | tail -n 1)
+  command=$original
+  overrides=$(without_corruption_check)
+  for setting; do
+    name=${setting%%=*} value=${setting#*=}
+    flag="(^|[ \"'=])(--?${name}[= ]+[\"']?)"
+    if printf '%s\n' "$command" | grep -Eq -e "$flag"; then
+      command=$(printf '%s\n' "$command" | sed -E "s#${flag}[^ \"']+#\\1\\2$(in_sed "$value")#g")
+    elif environment | grep -Eq -e "$flag"; then
+      # The command expands a variable with flags. The last flag of a name counts.
+      command="$command --$name=$value"
+    else
+      overrides="$overrides ETCD_$(echo "$name" | tr 'a-z-' 'A-Z_')=$value"
+    fi
+  done
+  [ "$command" != "$original" ] || command=
+  # IPv6 addresses would be taken for patterns.
+  set -f
+  set_for_first_start $overrides
+  set +f
+}
+
+start_unit() {
+  release "$unit"
+  systemctl reset-failed "$unit" 2>/dev/null || :
+  systemctl start --no-block "$unit"
 }
 
 # Lets a static pod join a cluster, as kubeadm writes its manifest then. Argument: INITIAL_CLUSTER
@@ -64,7 +102,7 @@ join_in_manifest() {
 
 stop() {
   if [ -n "$unit" ]; then
-    remember etcd-ran "$unit"
+    remember "${prefix}etcd-ran" "$unit"
     rm -f "$first_start" "$variables" "$variables.whole"
     hold "$unit"
     systemctl stop --no-block "$unit"
@@ -90,38 +128,38 @@ stop() {
     turn=$((turn + 1))
     sleep 0.1
   done
-  rm -f "$state/etcd-started"
+  rm -f "$started"
 }
 
 case $verb in
   is-stopped) answer is_stopped ;;
   stop) stop ;;
-  has-begun) answer [ -e "$state/etcd-started" ] ;;
+  has-begun) answer [ -e "$started" ] ;;
   is-started) answer is_started ;;
+  has-joined) answer [ -e "$state/etcd-joined" ] ;;
   start)
-    : >"$state/etcd-started"
+    : >"$started"
     [ -n "$unit" ] || exit 0
-    # With this check, members that all start at once wait 15 s for each other. The recovery compares their data itself.
-    if systemctl show -p EnvironmentFiles "$unit" | sed -n 's/^EnvironmentFiles=\(.*\) (ignore.*/\1/p' \
-      | xargs -r grep -qs '^ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK='; then
-      set_for_first_start ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=false
-    fi
-    release "$unit"
-    systemctl start --no-block "$unit"
+    overrides=$(without_corruption_check)
+    [ -z "$overrides" ] || set_for_first_start "$overrides"
+    start_unit
+    ;;
+  start-empty)
+    : >"$started"
+    override_for_first_start "initial-cluster=$4" initial-cluster-state=new "initial-cluster-token=$5"
+    start_unit
     ;;
   join)
-    : >"$state/etcd-started"
+    : >"$started"
+    : >"$state/etcd-joined"
     if [ -z "$unit" ]; then
       join_in_manifest "$4"
       exit 0
     fi
-    command=$(command_to_join "$4")
-    set_for_first_start "ETCD_INITIAL_CLUSTER=$4" ETCD_INITIAL_CLUSTER_STATE=existing \
-      ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=false
-    release "$unit"
-    systemctl start --no-block "$unit"
+    override_for_first_start "initial-cluster=$4" initial-cluster-state=existing
+    start_unit
     ;;
-  undo-start) [ ! -e "$state/etcd-started" ] || stop ;;
+  undo-start) [ ! -e "$started" ] || stop ;;
   settle)
     # From the next start on, etcd has its usual settings.
     [ -n "$unit" ] && [ -e "$first_start" ] || exit 0
@@ -136,6 +174,6 @@ case $verb in
       exit 0
     fi
     release "$unit"
-    start_remembered etcd-ran
+    start_remembered "${prefix}etcd-ran"
     ;;
 esac

@@ -12,6 +12,8 @@ state=$place/$run
 exec 9>"$state/mutex"
 flock -w 120 9 || { echo "another command of this recovery is still running" >&2; exit 1; }
 dropin=90-jangada-recovery.conf
+# The etcd for events uses the same scripts under other names, and has its own files in $state.
+case $0 in events-*) prefix=events- ;; *) prefix= ;; esac
 
 # The host's own journal, to continue from another workstation. A full disk is no reason to leave a recovery half-way.
 note() {

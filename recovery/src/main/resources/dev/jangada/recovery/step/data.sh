@@ -2,6 +2,7 @@
 # disk of its own. Arguments: DATA_DIRECTORY LOG_DIRECTORY UNIT. The second is empty if the log is in the first, the third if kubelet runs etcd.
 data=$1 member=$1/member log=$2 unit=$3
 mark=.jangada-recovery-$run
+aside=$state/${prefix}aside
 # Does something with the log, if it has a directory of its own, and then with the member.
 each() {
   [ -z "$log" ] || "$@" "$log"
@@ -46,7 +47,7 @@ replace() {
 }
 # What a member got after it had joined again has no mark.
 take_out() {
-  { is_new "$1" || [ -e "$state/aside" ]; } && [ -e "$1" ] || return 0
+  { is_new "$1" || [ -e "$aside" ]; } && [ -e "$1" ] || return 0
   require_unused
   mv -T "$1" "$(free_name "$1.aborted-$run")"
 }
@@ -81,19 +82,23 @@ case $verb in
     each replace
     sync_places
     ;;
-  is-aside) answer [ -e "$state/aside" ] ;;
+  is-aside) answer [ -e "$aside" ] ;;
   set-aside)
     require_unused
     each set_aside
     make_place
     sync_places
-    : >"$state/aside"
+    : >"$aside"
     ;;
   old-data) each list_old ;;
+  take-out)
+    each take_out
+    sync_places
+    ;;
   put-back)
     [ -d "$data" ] || exit 0
     each take_out
-    rm -f "$state/aside"
+    rm -f "$aside"
     each put_back
     sync_places
     ;;

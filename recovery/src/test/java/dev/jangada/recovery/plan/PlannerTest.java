@@ -148,6 +148,7 @@ class PlannerTest {
                         "compare-data",
                         "start-control-plane",
                         "await-leases",
+                        "check-cluster",
                         "unlock");
     }
 

@@ -101,6 +101,7 @@ class InterruptedStepsTest {
                         .filter(type -> !List.of(
                                         StepType.RESTORE_CERTIFICATES,
                                         StepType.SET_DATA_ASIDE,
+                                        StepType.RECOVER_EVENTS,
                                         StepType.REMOVE_MEMBERS,
                                         StepType.JOIN_MEMBER)
                                 .contains(type))
@@ -182,14 +183,15 @@ class InterruptedStepsTest {
         runUntil(StepType.COMPARE_DATA, plan, first);
         JournalFolder second = new Recoveries(folder.resolve("other")).adopt(plan);
         runUntil(StepType.COMPARE_DATA, plan, second);
-        Map<String, List<String>> kept = recovery(plan, second, StepType.UNLOCK).abort();
+        Map<String, List<String>> kept =
+                recovery(plan, second, StepType.UNLOCK).abort().kept();
         expectAsBefore("a");
         expectAsBefore("b");
         assertThat(kept).containsOnlyKeys("a", "b");
         assertThat(kept.get("a")).singleElement().asString().endsWith("/member.aborted-" + plan.id());
         assertThat(RecoveryState.of(second)).isEqualTo(RecoveryState.ABORTED);
         // The same again, because the answer of a host may have been lost.
-        assertThat(recovery(plan, first, StepType.UNLOCK).abort()).isEqualTo(kept);
+        assertThat(recovery(plan, first, StepType.UNLOCK).abort().kept()).isEqualTo(kept);
         expectAsBefore("a");
     }
 
@@ -203,7 +205,7 @@ class InterruptedStepsTest {
                 .as("the journal names the host of each step")
                 .content()
                 .contains("\"step\":\"copy-data\",\"event\":\"is-done\",\"host\":\"a\"");
-        assertThat(recovery(plan, of, StepType.UNLOCK).abort()).isEmpty();
+        assertThat(recovery(plan, of, StepType.UNLOCK).abort().kept()).isEmpty();
         expectAsBefore("a");
         assertThat(fake("a").path("/var/lib/etcd")).isDirectoryNotContaining(path -> !path.endsWith("member"));
     }
@@ -263,7 +265,7 @@ class InterruptedStepsTest {
         assertThat(host.path("/chown.log")).content().contains("etcd " + host.path("/var/lib/etcd") + "\n");
     }
 
-    /** A flag counts more than a variable, so the command itself has to change for the first start. */
+    /** etcd refuses a flag together with its variable, so the command itself has to change for the first start. */
     @Test
     void aServiceWithFlagsIsToldOfTheOtherMembers() {
         FakeHost host = fake("a");

@@ -8,6 +8,8 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.progress.RecoveryFinder;
+import dev.jangada.recovery.progress.RecoverySteps;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryInfo;
 import dev.jangada.settings.Settings;

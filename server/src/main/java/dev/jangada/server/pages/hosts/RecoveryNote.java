@@ -3,9 +3,9 @@ package dev.jangada.server.pages.hosts;
 import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
 
+import dev.jangada.recovery.progress.RecoverySteps;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.Kept;
-import dev.jangada.server.data.RecoverySteps;
 import dev.jangada.server.frame.Words;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Attribute;

@@ -13,11 +13,11 @@ import static dev.jangada.server.html.Html.tag;
 import dev.jangada.recovery.plan.PlannedStep;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.progress.RecoverySteps;
+import dev.jangada.recovery.progress.RecoverySteps.Course;
+import dev.jangada.recovery.progress.RecoverySteps.State;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.Kept;
-import dev.jangada.server.data.RecoverySteps;
-import dev.jangada.server.data.RecoverySteps.Course;
-import dev.jangada.server.data.RecoverySteps.State;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.Section;
@@ -237,6 +237,7 @@ record RecoveryPage(ClusterData data) {
                             case MEMBER_LOST -> HostsPageMessage.CASE_MEMBER_LOST;
                             case QUORUM_LOST -> HostsPageMessage.CASE_QUORUM_LOST;
                             case ALL_LOST -> HostsPageMessage.CASE_ALL_LOST;
+                            case UNKNOWN -> HostsPageMessage.NOT_KNOWN;
                             case WRONG_DATA -> HostsPageMessage.CASE_WRONG_DATA;
                         })));
         plan.source()
@@ -259,6 +260,8 @@ record RecoveryPage(ClusterData data) {
             case SEND_DATA -> HostsPageMessage.STEP_SEND_DATA;
             case REPLACE_DATA -> HostsPageMessage.STEP_REPLACE_DATA;
             case SET_DATA_ASIDE -> HostsPageMessage.STEP_SET_DATA_ASIDE;
+            case RECOVER_EVENTS -> HostsPageMessage.STEP_RECOVER_EVENTS;
+            case CHECK_CLUSTER -> HostsPageMessage.STEP_CHECK_CLUSTER;
             case REMOVE_MEMBERS -> HostsPageMessage.STEP_REMOVE_MEMBERS;
             case START_ETCD -> HostsPageMessage.STEP_START_ETCD;
             case JOIN_MEMBER -> HostsPageMessage.STEP_JOIN_MEMBER;

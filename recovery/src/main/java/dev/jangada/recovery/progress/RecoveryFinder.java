@@ -1,11 +1,13 @@
-package dev.jangada.server.data;
+package dev.jangada.recovery.progress;
 
+import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.RecoveryHosts;
+import dev.jangada.recovery.step.ClusterIdentity;
 import dev.jangada.recovery.step.Recoveries;
 import dev.jangada.recovery.step.RecoveryOnHosts;
 import dev.jangada.sources.access.HostFinder;
@@ -16,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the recovery that goes on, from whichever workstation it is run; else the newest one. It is asked by one thread at a time. */
-final class RecoveryFinder {
+/** Finds the running recovery of the user's cluster, whichever workstation runs it; otherwise its newest one. Not thread-safe. */
+public final class RecoveryFinder {
 
     /** Long enough for a login on a busy host. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -35,7 +37,7 @@ final class RecoveryFinder {
      *
      * @param state the folder of the user for data that must not be lost
      */
-    RecoveryFinder(HostFinder finder, Path state) {
+    public RecoveryFinder(HostFinder finder, Path state) {
         this.finder = finder;
         this.own = new Recoveries(state.resolve("recoveries"));
     }
@@ -46,8 +48,8 @@ final class RecoveryFinder {
      * @return empty if neither this machine nor a host knows of one
      * @throws Problem if this machine knows of none, and no host could be asked
      */
-    Optional<RecoverySteps> find() {
-        Optional<RecoverySteps> mine = own.newest().map(RecoverySteps::of);
+    public Optional<RecoverySteps> find() {
+        Optional<RecoverySteps> mine = newestLocal().map(RecoverySteps::of);
         if (mine.filter(RecoverySteps::isRunning).isPresent()) {
             return mine;
         }
@@ -65,6 +67,22 @@ final class RecoveryFinder {
             }
         }
         return last;
+    }
+
+    /** The state folder holds the recoveries of all clusters. */
+    private Optional<JournalFolder> newestLocal() {
+        Optional<String> name = finder.user().settings().get().cluster().name();
+        Optional<ClusterHosts> cluster = readableHosts();
+        return own.newest((_, plan) -> ClusterIdentity.matchesSettings(plan, name, cluster));
+    }
+
+    private Optional<ClusterHosts> readableHosts() {
+        try {
+            return finder.find();
+        } catch (Problem unreadable) {
+            // The search on the hosts reports it.
+            return Optional.empty();
+        }
     }
 
     /** Whether the hosts know more than this machine: of another recovery, or that another workstation has taken this one over. */

@@ -1,4 +1,4 @@
-package dev.jangada.server.data;
+package dev.jangada.recovery.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,9 +6,9 @@ import dev.jangada.recovery.plan.PlannedStep;
 import dev.jangada.recovery.plan.RecoveryCase;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.progress.RecoverySteps.Course;
+import dev.jangada.recovery.progress.RecoverySteps.State;
 import dev.jangada.recovery.step.RecoveryOnHosts;
-import dev.jangada.server.data.RecoverySteps.Course;
-import dev.jangada.server.data.RecoverySteps.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

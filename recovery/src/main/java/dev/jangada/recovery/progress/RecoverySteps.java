@@ -1,4 +1,4 @@
-package dev.jangada.server.data;
+package dev.jangada.recovery.progress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.files.journal.Journal;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,8 @@ import java.util.Set;
  * @param begun when it began; empty if no journal says it
  * @param lastSign when it last did something, or when it ended
  * @param hosts how far each kind of step has come on each of its hosts; one that runs on the workstation has the host {@link #HERE}
+ * @param lastStep the code of the step that it was last working on
+ * @param journal where its journal is: a path on this workstation, or {@code HOST:PATH}
  */
 public record RecoverySteps(
         RecoveryPlan plan,
@@ -38,7 +41,9 @@ public record RecoverySteps(
         Course course,
         Optional<Instant> begun,
         Optional<Instant> lastSign,
-        Map<StepType, Map<String, State>> hosts) {
+        Map<StepType, Map<String, State>> hosts,
+        Optional<String> lastStep,
+        String journal) {
 
     /** The place of steps that run on the workstation. */
     public static final String HERE = "";
@@ -100,7 +105,7 @@ public record RecoverySteps(
     }
 
     /** Whether something goes on, as far as is known. */
-    boolean isRunning() {
+    public boolean isRunning() {
         return course == Course.RUNNING || course == Course.TAKEN_BACK;
     }
 
@@ -115,7 +120,9 @@ public record RecoverySteps(
                     case ABORTED -> Course.ABORTED;
                     case UNFINISHED ->
                         !folder.isRunning() ? Course.STOPPED : steps.isTakenBack ? Course.TAKEN_BACK : Course.RUNNING;
-                });
+                },
+                RecoveryState.lastStep(folder),
+                folder.journal().toString());
     }
 
     /** The steps as the hosts know them. */
@@ -137,7 +144,10 @@ public record RecoverySteps(
                 known.who(),
                 known.hasEnded()
                         ? steps.isTakenBack ? Course.ABORTED : Course.DONE
-                        : steps.isTakenBack ? Course.TAKEN_BACK : Course.RUNNING);
+                        : steps.isTakenBack ? Course.TAKEN_BACK : Course.RUNNING,
+                steps.lastBegun(),
+                Collections.min(known.journals().keySet()) + ":/var/lib/jangada/recovery/"
+                        + known.plan().id() + "/journal.jsonl");
     }
 
     /** Collects what journals say. */
@@ -230,8 +240,19 @@ public record RecoverySteps(
             states.values().forEach(hosts -> hosts.computeIfPresent(host, (_, _) -> State.UNKNOWN));
         }
 
-        RecoverySteps end(String who, Course course) {
-            return new RecoverySteps(plan, who, course, begun, lastSign, states);
+        RecoverySteps end(String who, Course course, Optional<String> lastStep, String journal) {
+            return new RecoverySteps(plan, who, course, begun, lastSign, states, lastStep, journal);
+        }
+
+        /** The code of the last step that has begun and was not undone. */
+        Optional<String> lastBegun() {
+            return plan.steps().reversed().stream()
+                    .map(PlannedStep::type)
+                    .filter(type -> !Collections.disjoint(
+                            states.getOrDefault(type, Map.of()).values(),
+                            Set.of(State.RUNNING, State.DONE, State.FAILED)))
+                    .map(StepType::code)
+                    .findFirst();
         }
 
         /**

@@ -1,0 +1,76 @@
+package dev.jangada.recovery.proof;
+
+import dev.jangada.problem.LocalizedMessage;
+
+/**
+ * The result of checking one thing that users of the cluster depend on.
+ *
+ * @param subject what was checked
+ * @param status the result
+ * @param text the result as a sentence
+ */
+public record Check(Subject subject, Status status, LocalizedMessage text) {
+
+    /** What is checked. */
+    public enum Subject {
+        /** {@code /livez} of one API server. */
+        API_SERVER("api-server"),
+        /** The API servers serve the chosen data. */
+        DATA("data"),
+        /** The Pods in {@code kube-system}. */
+        SYSTEM_PODS("system-pods"),
+        /** The cluster DNS. */
+        DNS("dns"),
+        /** A kubeconfig on the workstation. */
+        KUBECONFIG("kubeconfig");
+
+        private final String code;
+
+        Subject(String code) {
+            this.code = code;
+        }
+
+        /** The stable code for JSON. */
+        public String code() {
+            return code;
+        }
+    }
+
+    /** The result of a check. */
+    public enum Status {
+        /** It works. */
+        OK("ok"),
+        /** It does not work. */
+        FAILED("failed"),
+        /** The check could not run. */
+        UNKNOWN("unknown");
+
+        private final String code;
+
+        Status(String code) {
+            this.code = code;
+        }
+
+        /** The stable code for JSON. */
+        public String code() {
+            return code;
+        }
+    }
+
+    static Check ok(Subject subject, ProofMessage text, Object... arguments) {
+        return new Check(subject, Status.OK, LocalizedMessage.of(text, arguments));
+    }
+
+    static Check failed(Subject subject, ProofMessage text, Object... arguments) {
+        return new Check(subject, Status.FAILED, LocalizedMessage.of(text, arguments));
+    }
+
+    static Check unknown(Subject subject, ProofMessage text, Object... arguments) {
+        return new Check(subject, Status.UNKNOWN, LocalizedMessage.of(text, arguments));
+    }
+
+    /** Whether it works. */
+    public boolean isOk() {
+        return status == Status.OK;
+    }
+}

@@ -1,0 +1,137 @@
+package dev.jangada.recovery.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.recovery.FakeHost;
+import dev.jangada.recovery.RecoveryHosts;
+import dev.jangada.recovery.plan.PlanJson;
+import dev.jangada.recovery.plan.PlannedMember;
+import dev.jangada.recovery.plan.PlannedStep;
+import dev.jangada.recovery.plan.RecoveryCase;
+import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.service.HostScripts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clusters with the same host names share the state folder of a workstation. */
+class ClusterIdentityTest {
+
+    private static final Optional<String> UNNAMED = Optional.empty();
+
+    @TempDir
+    private Path folder;
+
+    private Recoveries local() {
+        return new Recoveries(folder.resolve("recoveries"));
+    }
+
+    /** A cluster of one host, {@code node1}, whose files are in the folder of that disk. */
+    private RecoveryHosts cluster(String disk, String machineId, String address) {
+        var host = new FakeHost("node1", folder.resolve(disk));
+        host.write("/etc/machine-id", machineId);
+        return RecoveryHosts.connect(
+                List.of(FakeHost.inInventory("node1", address, HostRole.ETCD)), List.of(), _ -> host);
+    }
+
+    private RecoveryHosts staging() {
+        return cluster("staging", "1", "192.0.2.1");
+    }
+
+    /** Saves a plan for the host at 192.0.2.1. */
+    private RecoveryPlan save(UnaryOperator<RecoveryPlan> binding) {
+        JournalFolder of = local().create();
+        var member = new PlannedMember(
+                "node1",
+                "etcd1",
+                "etcd.service",
+                Optional.empty(),
+                List.of("https://192.0.2.1:2380"),
+                "https://127.0.0.1:1",
+                "/var/lib/etcd",
+                "/var/lib/etcd/member/wal",
+                Optional.empty());
+        RecoveryPlan plan = binding.apply(new RecoveryPlan(
+                of.id(),
+                RecoveryCase.QUORUM_LOST,
+                Optional.of("node1"),
+                Optional.empty(),
+                "token",
+                0,
+                List.of(),
+                Map.of(),
+                List.of(member),
+                List.of(new PlannedStep(StepType.LOCK, List.of("node1"))),
+                List.of(),
+                List.of(),
+                Duration.ZERO));
+        Recoveries.save(plan, of);
+        return plan;
+    }
+
+    private static void lock(RecoveryHosts hosts, RecoveryPlan plan) {
+        var _ = new HostScripts(hosts.get("node1"), plan.id())
+                .run(Lock.class, Lock.SCRIPT, "take", PlanJson.of(plan).toString());
+    }
+
+    private Optional<RecoveryPlan> find(RecoveryHosts hosts, Optional<String> name) {
+        return UnfinishedRecovery.find(local(), hosts, name).map(UnfinishedRecovery::plan);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,192.0.2.2", "1,192.0.2.2", "2,192.0.2.1"})
+    void anotherMachineIsRefusedEvenIfItIsACloneOrHasTheSameAddress(String machineId, String address) {
+        RecoveryPlan plan = save(new ClusterIdentity(staging(), UNNAMED)::bind);
+        assertThatThrownBy(() -> find(cluster("production", machineId, address), UNNAMED))
+                .hasMessageContaining("another machine named node1");
+        assertThat(find(staging(), UNNAMED)).hasValue(plan);
+    }
+
+    @Test
+    void anotherClusterNameIsRefusedAndNotShown() {
+        RecoveryPlan plan = save(new ClusterIdentity(staging(), Optional.of("staging"))::bind);
+        assertThatThrownBy(() -> find(staging(), Optional.of("production")))
+                .hasMessageContaining("belongs to the cluster \"staging\"");
+        assertThat(ClusterIdentity.matchesSettings(plan, Optional.of("production"), Optional.empty()))
+                .isFalse();
+        assertThat(ClusterIdentity.matchesSettings(plan, Optional.of("staging"), Optional.empty()))
+                .isTrue();
+    }
+
+    @Test
+    void eachClusterFindsItsOwnRecovery() {
+        RecoveryHosts production = cluster("production", "2", "192.0.2.2");
+        RecoveryPlan older = save(new ClusterIdentity(staging(), UNNAMED)::bind);
+        RecoveryPlan newer = save(new ClusterIdentity(production, UNNAMED)::bind);
+        assertThat(find(staging(), UNNAMED)).hasValue(older);
+        assertThat(find(production, UNNAMED)).hasValue(newer);
+    }
+
+    @Test
+    void aLockedHostIsRecognizedUnderAnotherAddress() {
+        RecoveryPlan plan = save(new ClusterIdentity(staging(), UNNAMED)::bind);
+        lock(staging(), plan);
+        assertThat(find(cluster("staging", "1", "staging.example"), UNNAMED)).hasValue(plan);
+    }
+
+    @Test
+    void aPlanOfAnEarlierReleaseNeedsItsPeerAddressesOrItsLock() {
+        RecoveryPlan plan = save(unbound -> unbound);
+        assertThatThrownBy(() -> find(cluster("production", "2", "192.0.2.2"), UNNAMED))
+                .hasMessageContaining("may belong to another cluster");
+        assertThat(find(staging(), UNNAMED)).hasValue(plan);
+        lock(staging(), plan);
+        assertThat(find(cluster("staging", "1", "staging.example"), UNNAMED)).hasValue(plan);
+    }
+}
