@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The real programs that the lab runs, built once by the script {@code lab/parts} and kept in a cache. */
+/** The real programs that the lab runs, fetched or built once by the script {@code lab/parts} and kept in a cache. */
 public final class Parts {
 
     private static final ConcurrentHashMap<String, String> FOUND = new ConcurrentHashMap<>();
