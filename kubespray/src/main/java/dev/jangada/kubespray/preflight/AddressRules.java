@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Addresses, names and proxies of the hosts, as the hosts themselves see them. */
 final class AddressRules {
 
-    private static final List<AddressRange> LOOPBACK = Stream.of("127.0.0.0/8", "::1/128")
+    static final List<AddressRange> LOOPBACK = Stream.of("127.0.0.0/8", "::1/128")
             .map(AddressRange::network)
             .flatMap(Optional::stream)
             .toList();
@@ -74,11 +74,6 @@ final class AddressRules {
     }
 
     private void names(CheckedHost host) {
-        boolean hasOthers =
-                cluster.values(host.name()).written("upstream_dns_servers").isPresent();
-        if (host.details().words("nameserver").isEmpty() && !hasOthers) {
-            findings.add(Severity.ERROR, PreflightRule.NO_NAMESERVER, host.name());
-        }
         List<AddressRange> addresses = host.details().words("forward").stream()
                 .flatMap(text -> AddressRange.address(text).stream())
                 .toList();

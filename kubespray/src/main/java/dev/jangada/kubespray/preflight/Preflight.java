@@ -68,6 +68,7 @@ public final class Preflight {
         Map<String, CheckedHost> checked = each(asRoot, this::read, PreflightRule.HOST_NOT_CHECKED);
         MachineRules.check(cluster, checked.values(), findings);
         AddressRules.check(cluster, checked.values(), findings);
+        DnsRules.check(cluster, checked.values(), findings);
         ConnectionTest.run(cluster, asRoot, findings);
         return findings.all();
     }

@@ -43,6 +43,13 @@ enum PreflightRule implements Message {
     /** Its MTU, that of most hosts. */
     DIFFERENT_MTU,
     NO_NAMESERVER,
+    /** Address, what to set. */
+    LOOPING_NAMESERVER,
+    /** Addresses, what to set. */
+    UPSTREAM_NAMESERVERS,
+    UNRESOLVED_INVENTORY_NAME,
+    /** Its current name. */
+    UNRESOLVED_HOST_NAME,
     /** Addresses. */
     NAME_LEADS_ELSEWHERE,
     /** Name. */

@@ -22,7 +22,12 @@ ip -o addr show | awk '{print "address", $2, $4, / dynamic /? "dynamic" : "fixed
 ip -o link show | awk '{device = $2; sub(/[:@].*/, "", device); for (i = 3; i < NF; i++) if ($i == "mtu") print "mtu", device, $(i + 1)}'
 ss -Hlntp | awk '{port = $4; sub(/.*:/, "", port); program = $6; sub(/^users:\(\("/, "", program); sub(/".*/, "", program); print "port", port, program}'
 
-sed -n 's/^nameserver  *\([^ ]*\).*/nameserver \1/p' /etc/resolv.conf
+sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/nameserver \1/p' /etc/resolv.conf
+sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/uplink \1/p' /run/systemd/resolve/resolv.conf 2>/dev/null
+own=$(uname -n)
+timeout 5 getent ahosts "$own" >/dev/null || echo "unresolved $own"
+# These resolve whatever name the host has.
+! grep -Eqs '^hosts:.*(myhostname|resolve)|^nameserver[[:space:]]+127\.0\.0\.53' /etc/nsswitch.conf /etc/resolv.conf || echo "myhostname yes"
 timeout 5 getent ahosts "$name" | awk '!seen[$1]++ {print "forward", $1}'
 [ -z "$address" ] || timeout 5 getent hosts "$address" | awk '{print "reverse", $2}'
 # Only the names of the variables: their values can have passwords.

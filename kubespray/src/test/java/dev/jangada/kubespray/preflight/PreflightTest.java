@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,11 @@ class PreflightTest {
                 "24 fixed=>24 dynamic                          | warning dynamic-address        |",
                 "mtu eth0 1500=>mtu eth0 9000                  | warning different-mtu          |",
                 "nameserver 10.0.0.2=>nothing                  | error no-nameserver            |",
+                "nameserver 10.0.0.2=>nameserver 127.0.0.53    | error looping-nameserver       |",
+                "+nameserver 10.233.0.3                        | error looping-nameserver       |",
+                "+nameserver 169.254.25.10                     | error looping-nameserver       |",
+                "forward 127.0.1.1=>nothing                    | warning unresolved-inventory-name |",
+                "+unresolved localhost.example                 | warning unresolved-host-name   |",
                 "127.0.1.1=>10.0.0.77                          | warning name-leads-elsewhere   |",
                 "reverse node2=>reverse node3                  | warning address-of-other-name  |",
                 "+proxy https_proxy                            | warning proxy-without-exceptions |",
@@ -115,6 +121,33 @@ class PreflightTest {
         assertThat(findings)
                 .extracting(finding -> finding.severity().word() + " " + finding.id() + " " + finding.host())
                 .containsExactly(expected + " Optional[node2]");
+    }
+
+    /** Source: Kubespray 2.31, coredns-config.yml.j2 and roles/kubernetes/node/vars. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "debian 12    | 127.0.0.53 | resolvconf_mode: none            | with upstream_dns_servers: [10.0.0.9]",
+                "ubuntu 24.04 | 127.0.0.53 | resolvconf_mode: none            |",
+                "debian 12    | 127.0.0.53 | upstream_dns_servers: [10.0.0.9] |",
+                "debian 12    | 10.0.0.2   | resolvconf_mode: host_resolvconf | : upstream_dns_servers: [10.0.0.2, 10.0.0.9]",
+            })
+    void theNameServersOfTheHostsAreSuggestedIfCoreDnsWouldLoop(
+            String system, String nameServer, String variables, @Nullable String fix) throws IOException {
+        List<String> changes = List.of(
+                "debian\nversion 12=>" + system.replace(" ", "\nversion "),
+                "nameserver 10.0.0.2=>nameserver " + nameServer + "\nuplink 10.0.0.9");
+        List<Finding> findings =
+                check("10.0.0.[11:13]", variables, host -> new FakeHost(host.name(), host.address(), changes));
+        assertThat(findings).hasSize(fix == null ? 0 : 1).allSatisfy(finding -> assertThat(finding.fix(Locale.ENGLISH)).endsWith(fix));
+    }
+
+    @Test
+    void aNameThatTheHostResolvesItselfNeedsNoEntry() throws IOException {
+        List<String> changes = List.of("forward 127.0.1.1=>myhostname yes");
+        assertThat(check("10.0.0.[11:13]", "", host -> new FakeHost(host.name(), host.address(), changes)))
+                .isEmpty();
     }
 
     @Test
