@@ -12,14 +12,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The administrator's machine: Jangada, kubectl, and the directory of one cluster on the hosts of a {@link KubesprayLab}. */
 final class Workstation {
-
-    static final String CLUSTER = "shop";
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofHours(2);
 
@@ -28,7 +30,7 @@ final class Workstation {
 
     Workstation(KubesprayLab lab) {
         this.lab = lab;
-        this.directory = lab.home().resolve(CLUSTER);
+        this.directory = lab.home().resolve("shop");
     }
 
     /** A file in the cluster's directory. */
@@ -51,6 +53,38 @@ final class Workstation {
         Files.writeString(
                 file("inventory/group_vars/all.yml"), Files.readString(lab.variables()), StandardOpenOption.APPEND);
         replace("jangada.yaml", "\nkubespray:\n", "\nkubespray:\n" + Files.readString(lab.settings()));
+    }
+
+    /** Writes the hosts of the inventory. Control plane nodes run etcd and Pods too. */
+    void writeInventory(List<String> controlPlane, List<String> workers) throws IOException {
+        List<String> nodes = Stream.concat(controlPlane.stream(), workers.stream()).toList();
+        var hosts = new StringBuilder();
+        for (String node : nodes) {
+            String member = controlPlane.contains(node) ? ", etcd_member_name: " + node.replace("node", "etcd") : "";
+            hosts.append("    %s: {ansible_host: %s, ip: %<s, access_ip: %<s%s}\n".formatted(node, lab.address(node), member));
+        }
+        Files.writeString(file("inventory/hosts.yaml"), """
+                all:
+                  vars:
+                    ansible_user: %s
+                  hosts:
+                %s  children:
+                    kube_control_plane: {hosts: {%s}}
+                    etcd: {hosts: {%<s}}
+                    kube_node: {hosts: {%s}}
+                    k8s_cluster: {children: {kube_control_plane: {}, kube_node: {}}}
+                """.formatted(KubesprayLab.USER, hosts, group(controlPlane), group(nodes)));
+    }
+
+    private static String group(List<String> hosts) {
+        return hosts.stream().map(host -> host + ": {}").collect(Collectors.joining(", "));
+    }
+
+    /** Adds a backup repository in the cluster's directory to the settings. */
+    void addRepository() throws IOException {
+        Path passphrase = Files.writeString(file("repository-password"), UUID.randomUUID().toString());
+        Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
+        replace("jangada.yaml", "\nrepository:\n", "\nrepository:\n  location: backups\n  passwordFile: repository-password\n");
     }
 
     /** Edits a file in the cluster's directory. */
