@@ -84,7 +84,7 @@ final class Workstation {
     void addRepository() throws IOException {
         Path passphrase = Files.writeString(file("repository-password"), UUID.randomUUID().toString());
         Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
-        replace("jangada.yaml", "\nrepository:\n", "\nrepository:\n  location: backups\n  passwordFile: repository-password\n");
+        replace("jangada.yaml", "\nrepository:\n", "\nrepository:\n  url: backups\n  passwordFile: repository-password\n");
     }
 
     /** Edits a file in the cluster's directory. */

@@ -1,4 +1,4 @@
-/** Tests of the download of a cluster. */
+/** Tests of the list of downloads, with the real Ansible. */
 @NullMarked
 package dev.jangada.kubespray.download;
 

@@ -1,4 +1,4 @@
-/** Tests of the mirror of a cluster. */
+/** Tests of the mirror setting. */
 @NullMarked
 package dev.jangada.kubespray.mirror;
 
