@@ -60,8 +60,15 @@
       when: jangada_connect
 
     - name: Evaluate the downloads
-      ansible.builtin.set_fact:
-        jangada_downloads: "{{ jangada_needed }}"
+      block:
+        - name: Evaluate the downloads
+          ansible.builtin.set_fact:
+            jangada_downloads: "{{ jangada_needed }}"
+      rescue:
+        # Ansible quotes every template on the way to the error, and names the cause last.
+        - name: Report the cause
+          ansible.builtin.fail:
+            msg: "{{ ansible_failed_result.msg.split('The error appears')[0].split(': ') | last | trim }}"
 
     - name: Try the downloads
       jangada_probe:
@@ -98,7 +105,7 @@
         mode: "0600"
         content: >-
           {%- set result = {} -%}
-          {%- for host in ansible_play_hosts -%}
+          {%- for host in ansible_play_hosts | sort -%}
             {%- set _ = result.update({host: {
               'downloads': hostvars[host].jangada_downloads,
               'public': hostvars[host].jangada_public | default([]),
