@@ -7,6 +7,7 @@ MIRROR/www has the layout that kubespray.mirror expects: files under the host na
 under v2. The programs are not the upstream builds, so MIRROR/variables.yml gives Kubespray their versions and checksums.
 """
 
+import gzip
 import hashlib
 import io
 import json
@@ -48,8 +49,9 @@ def version(program: Path) -> str:
     return str(re.findall(r"\d+\.\d+\.\d+", output)[0])
 
 
-def pack(archive: tarfile.TarFile, entries: Entries) -> None:
-    with archive:
+def pack(entries: Entries) -> bytes:
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w") as archive:
         for name, source in entries.items():
             entry = tarfile.TarInfo(name.lstrip("/"))
             entry.mode, content = 0o755, b""
@@ -61,6 +63,7 @@ def pack(archive: tarfile.TarFile, entries: Entries) -> None:
                 content = source if isinstance(source, bytes) else source.read_bytes()
             entry.size = len(content)
             archive.addfile(entry, io.BytesIO(content))
+    return packed.getvalue()
 
 
 def add_file(url: str, content: Path | Entries) -> str:
@@ -70,7 +73,7 @@ def add_file(url: str, content: Path | Entries) -> str:
     if isinstance(content, Path):
         shutil.copy(content, path)
     else:
-        pack(tarfile.open(path, "w:gz", compresslevel=1), content)
+        path.write_bytes(gzip.compress(pack(content), compresslevel=1))
     return digest(path)
 
 
@@ -97,9 +100,8 @@ def add_image(name: str, tag: str, program: Path, entries: Entries | None = None
         return {"mediaType": media_type, "digest": checksum, "size": len(content)}
 
     path = f"/usr/local/bin/{program.name}"
-    archive = io.BytesIO()
-    pack(tarfile.open(fileobj=archive, mode="w"), {"/tmp": None, path: program, **libraries(program), **(entries or {})})
-    layer = store("blobs", "application/vnd.oci.image.layer.v1.tar", archive.getvalue())
+    archive = pack({"/tmp": None, path: program, **libraries(program), **(entries or {})})
+    layer = store("blobs", "application/vnd.oci.image.layer.v1.tar", archive)
     configuration = {
         "architecture": "amd64",
         "os": "linux",

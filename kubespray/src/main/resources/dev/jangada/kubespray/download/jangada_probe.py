@@ -1,4 +1,6 @@
 # Licensed under the Apache License, Version 2.0. See LICENSE of Jangada.
+# Hosts can have Python 3.6, which lacks the newer annotations.
+# ruff: noqa: UP006, UP035, UP045
 """An Ansible module that asks for each file and image as Kubespray and the container runtime would, without downloading it.
 
 It returns "problems": for each download that is not available, by name, the cause and a detail. The causes are those in DownloadFindings.java.
@@ -10,7 +12,6 @@ import re
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPException
-# The annotations also work with Python 3.6, which older hosts have.
 from typing import Any, Dict, List, Optional
 from urllib.error import HTTPError
 from urllib.parse import urlencode
