@@ -65,16 +65,22 @@ final class ClusterLife {
 
     private void install() {
         admin.jangada("cluster", "install", "--yes");
-        admin.kubectl("create", "configmap", "orders", "--from-literal=count=42").orFail();
+        admin.kubectl("create", "configmap", "orders", "--from-literal=count=42")
+                .orFail();
         awaitCluster(oldVersion, "node1");
     }
 
     /** The list has what Kubespray really asked the mirror for, and the check finds all that the mirror lacks. */
     private void findMissingDownloads() throws IOException {
-        List<String> listed = admin.jangada("cluster", "downloads").lines().skip(1)
-                .map(line -> line.replaceFirst(".* (https://)?[^/]+(/\\S+)$", "$2").replaceFirst("^(.*):", "/v2$1/manifests/"))
+        List<String> listed = admin.jangada("cluster", "downloads")
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceFirst(".* (https://)?[^/]+(/\\S+)$", "$2")
+                        .replaceFirst("^(.*):", "/v2$1/manifests/"))
                 .toList();
-        String requests = "grep -v -e /apt/ -e sha256: -e ' /v2/ ' /var/log/mirror.log | awk '$9 == 200 {print $7}' | sort -u";
+        // The requests of Jangada's own check come from Python-urllib.
+        String requests =
+                "grep -v -e /apt/ -e sha256: -e Python-urllib /var/log/mirror.log | awk '$9 == 200 {print $7}' | sort -u";
         assertThat(lab.run("mirror", requests).orFail().lines()).containsExactlyInAnyOrderElementsOf(listed);
 
         String variables = "inventory/group_vars/all.yml";
@@ -100,11 +106,15 @@ final class ClusterLife {
         List<String> hosts = List.of("node1", "node2", "node3", WORKER);
         // /run is empty after a reboot. The connection can end before the command answers.
         hosts.forEach(host -> lab.run(host, "touch /run/before-reboot && systemctl reboot"));
-        hosts.forEach(host -> await(host + " is up again", () -> lab.run(host, "test ! -e /run/before-reboot").exit() == 0));
+        hosts.forEach(host -> await(
+                host + " is up again",
+                () -> lab.run(host, "test ! -e /run/before-reboot").exit() == 0));
         awaitCluster(oldVersion, hosts.toArray(String[]::new));
         // The status of Pods can be from before the reboot, so ask for new ones.
-        admin.kubectl("-n", "kube-system", "rollout", "restart", "deployment/coredns").orFail();
-        admin.kubectl("-n", "kube-system", "rollout", "status", "deployment/coredns", "--timeout=10m").orFail();
+        admin.kubectl("-n", "kube-system", "rollout", "restart", "deployment/coredns")
+                .orFail();
+        admin.kubectl("-n", "kube-system", "rollout", "status", "deployment/coredns", "--timeout=10m")
+                .orFail();
         awaitDns();
     }
 
@@ -123,7 +133,9 @@ final class ClusterLife {
         for (String host : List.of("node2", "node3")) {
             lab.run(host, "systemctl stop etcd && rm -r /var/lib/etcd/member").orFail();
         }
-        assertThat(admin.kubectl("create", "configmap", "without-quorum", "--request-timeout=15s").exit()).isNotZero();
+        assertThat(admin.kubectl("create", "configmap", "without-quorum", "--request-timeout=15s")
+                        .exit())
+                .isNotZero();
     }
 
     private void recover() {
@@ -160,7 +172,10 @@ final class ClusterLife {
         backUpAndVerify();
         admin.jangada("cluster", "reset", "--sweep", "--yes");
         for (String host : LATER_CONTROL_PLANE) {
-            assertThat(lab.run(host, "ls -d /etc/kubernetes /var/lib/etcd /etc/sysctl.conf; grep -F 10.233. /etc/resolv.conf").stdout())
+            assertThat(lab.run(
+                                    host,
+                                    "ls -d /etc/kubernetes /var/lib/etcd /etc/sysctl.conf; grep -F 10.233. /etc/resolv.conf")
+                            .stdout())
                     .as("what is left on %s", host)
                     .isEqualTo("/etc/sysctl.conf\n");
         }
@@ -168,12 +183,19 @@ final class ClusterLife {
 
     /** Waits until exactly these nodes are ready with this version, and checks that the data is still there. */
     private void awaitCluster(String version, String... nodes) {
-        List<String> expected = Stream.of(nodes).map(node -> node + " Ready v" + version).toList();
-        await("the nodes are " + expected, () -> admin.kubectl("get", "nodes", "--no-headers").stdout().lines()
-                .map(line -> line.replaceFirst("^(\\S+) +(\\S+) .* (\\S+)$", "$1 $2 $3"))
-                .toList()
-                .equals(expected));
-        assertThat(admin.kubectl("get", "configmap", "orders", "-o", "jsonpath={.data.count}").orFail()).isEqualTo("42");
+        List<String> expected =
+                Stream.of(nodes).map(node -> node + " Ready v" + version).toList();
+        await(
+                "the nodes are " + expected,
+                () -> admin.kubectl("get", "nodes", "--no-headers")
+                        .stdout()
+                        .lines()
+                        .map(line -> line.replaceFirst("^(\\S+) +(\\S+) .* (\\S+)$", "$1 $2 $3"))
+                        .toList()
+                        .equals(expected));
+        assertThat(admin.kubectl("get", "configmap", "orders", "-o", "jsonpath={.data.count}")
+                        .orFail())
+                .isEqualTo("42");
     }
 
     /** Waits until CoreDNS can be reached through its Service, which also needs kube-proxy. */
@@ -184,8 +206,12 @@ final class ClusterLife {
 
     /** A worker reaches the API servers through its own nginx. */
     private void assertWorkerKnows(List<String> controlPlane) {
-        assertThat(lab.run(WORKER, "grep -Eo '[0-9.]+:6443' /etc/nginx/nginx.conf | grep -v ^127").orFail().lines())
-                .containsExactlyInAnyOrderElementsOf(controlPlane.stream().map(host -> lab.address(host) + ":6443").toList());
+        assertThat(lab.run(WORKER, "grep -Eo '[0-9.]+:6443' /etc/nginx/nginx.conf | grep -v ^127")
+                        .orFail()
+                        .lines())
+                .containsExactlyInAnyOrderElementsOf(controlPlane.stream()
+                        .map(host -> lab.address(host) + ":6443")
+                        .toList());
     }
 
     private static void await(String what, BooleanSupplier condition) {

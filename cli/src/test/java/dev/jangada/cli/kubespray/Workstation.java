@@ -57,11 +57,13 @@ final class Workstation {
 
     /** Writes the hosts of the inventory. Control plane nodes run etcd and Pods too. */
     void writeInventory(List<String> controlPlane, List<String> workers) throws IOException {
-        List<String> nodes = Stream.concat(controlPlane.stream(), workers.stream()).toList();
+        List<String> nodes =
+                Stream.concat(controlPlane.stream(), workers.stream()).toList();
         var hosts = new StringBuilder();
         for (String node : nodes) {
             String member = controlPlane.contains(node) ? ", etcd_member_name: " + node.replace("node", "etcd") : "";
-            hosts.append("    %s: {ansible_host: %s, ip: %<s, access_ip: %<s%s}\n".formatted(node, lab.address(node), member));
+            hosts.append("    %s: {ansible_host: %s, ip: %<s, access_ip: %<s%s}\n"
+                    .formatted(node, lab.address(node), member));
         }
         Files.writeString(file("inventory/hosts.yaml"), """
                 all:
@@ -73,7 +75,8 @@ final class Workstation {
                     etcd: {hosts: {%<s}}
                     kube_node: {hosts: {%s}}
                     k8s_cluster: {children: {kube_control_plane: {}, kube_node: {}}}
-                """.formatted(KubesprayLab.USER, hosts, group(controlPlane), group(nodes)));
+                """.formatted(
+                        KubesprayLab.USER, hosts, group(controlPlane), group(nodes)));
     }
 
     private static String group(List<String> hosts) {
@@ -82,9 +85,13 @@ final class Workstation {
 
     /** Adds a backup repository in the cluster's directory to the settings. */
     void addRepository() throws IOException {
-        Path passphrase = Files.writeString(file("repository-password"), UUID.randomUUID().toString());
+        Path passphrase =
+                Files.writeString(file("repository-password"), UUID.randomUUID().toString());
         Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
-        replace("jangada.yaml", "\nrepository:\n", "\nrepository:\n  url: backups\n  passwordFile: repository-password\n");
+        replace(
+                "jangada.yaml",
+                "\nrepository:\n",
+                "\nrepository:\n  url: backups\n  passwordFile: repository-password\n");
     }
 
     /** Edits a file in the cluster's directory. */

@@ -33,12 +33,12 @@ public record MirrorCa(String pem) {
     private static final String SCRIPT = "install-ca.sh";
 
     /**
-     * The CA of the settings; empty if they name no mirror or no CA.
+     * The CA of the settings; empty if they name none.
      *
      * @throws Problem if the file cannot be read or has no certificate
      */
     public static Optional<MirrorCa> of(MirrorSettings mirror) {
-        return mirror.caFile().filter(_ -> mirror.isSet()).map(MirrorCa::read);
+        return mirror.caFile().map(MirrorCa::read);
     }
 
     private static MirrorCa read(Path file) {

@@ -50,7 +50,9 @@ final class DnsRules {
             return;
         }
         boolean forwardsToNode = cluster.nodes().contains(host.name())
-                && values.text("dns_mode").filter(Set.of("none", "manual")::contains).isEmpty()
+                && values.text("dns_mode")
+                        .filter(Set.of("none", "manual")::contains)
+                        .isEmpty()
                 && values.written("kube_resolv_conf").isEmpty();
         if (!forwardsToNode) {
             return;
@@ -69,7 +71,12 @@ final class DnsRules {
         if (looping.isPresent()) {
             findings.add(Severity.ERROR, PreflightRule.LOOPING_NAMESERVER, host.name(), looping.get(), suggestion);
         } else if (values.text("resolvconf_mode").equals(Optional.of("host_resolvconf"))) {
-            findings.add(Severity.NOTE, PreflightRule.UPSTREAM_NAMESERVERS, host.name(), String.join(", ", usable), suggestion);
+            findings.add(
+                    Severity.NOTE,
+                    PreflightRule.UPSTREAM_NAMESERVERS,
+                    host.name(),
+                    String.join(", ", usable),
+                    suggestion);
         }
     }
 
@@ -78,7 +85,8 @@ final class DnsRules {
         Stream<AddressRange> networks =
                 Stream.concat(AddressRules.LOOPBACK.stream(), values.network("kube_service_addresses").stream());
         return server.equals(values.text("nodelocaldns_ip").orElse(NODE_LOCAL_DNS))
-                || networks.anyMatch(network -> AddressRange.address(server).filter(network::overlaps).isPresent());
+                || networks.anyMatch(network ->
+                        AddressRange.address(server).filter(network::overlaps).isPresent());
     }
 
     /** sudo looks up the host's name for every task, and waits for the name servers if it is not in {@code /etc/hosts}. */
@@ -86,7 +94,10 @@ final class DnsRules {
         HostDetails details = host.details();
         boolean getsUnknownName = details.words("forward").isEmpty()
                 && details.words("myhostname").isEmpty()
-                && cluster.values(host.name()).text("override_system_hostname").filter("false"::equalsIgnoreCase).isEmpty()
+                && cluster.values(host.name())
+                        .text("override_system_hostname")
+                        .filter("false"::equalsIgnoreCase)
+                        .isEmpty()
                 && cluster.release().isSince(FIRST_MINOR_WITHOUT_ETC_HOSTS);
         if (getsUnknownName) {
             findings.add(Severity.WARNING, PreflightRule.UNRESOLVED_INVENTORY_NAME, host.name());

@@ -1,6 +1,4 @@
 # Licensed under the Apache License, Version 2.0. See LICENSE of Jangada.
-# Hosts can have Python 3.6, which lacks the newer annotations.
-# ruff: noqa: UP006, UP035, UP045
 """An Ansible module that asks for each file and image as Kubespray and the container runtime would, without downloading it.
 
 It returns "problems": for each download that is not available, by name, the cause and a detail. The causes are those in DownloadFindings.java.
@@ -49,7 +47,7 @@ class Probe:
     def get(self, url: str, authorities: List[str], **options: Any) -> Any:
         """Opens a URL. If the host's trust store does not know the server, tries the given CA files."""
         try:
-            return open_url(url, timeout=TIMEOUT_SECONDS, **options)
+            return open_url(url, timeout=TIMEOUT_SECONDS, unredirected_headers=["Authorization"], **options)
         except NETWORK_ERRORS as error:
             if not authorities or not is_untrusted(error):
                 raise

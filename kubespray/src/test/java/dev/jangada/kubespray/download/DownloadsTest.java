@@ -95,7 +95,8 @@ class DownloadsTest {
         // The inventory does not have this group: Kubespray creates it.
         Files.writeString(Files.createDirectories(folder.resolve("group_vars")).resolve("k8s_cluster.yml"), variables);
         var release = KubesprayReleases.of("2.31.0");
-        var mirror = new MirrorSettings(Optional.of("https://" + address + "/files"), Optional.empty(), Optional.empty());
+        var mirror =
+                new MirrorSettings(Optional.of("https://" + address + "/files"), Optional.empty(), Optional.empty());
         Path python = Parts.path("ansible-core").resolve("bin/python");
         var runner = new PlaybookRunner(
                 new Toolchain(release, checkout, "0", python, MirrorVariables.of(mirror, checkout)),
@@ -108,7 +109,8 @@ class DownloadsTest {
 
     private List<String> sentences(List<Finding> findings) {
         return findings.stream()
-                .map(finding -> finding.severity().word() + " " + finding.sentence(Locale.ENGLISH).replace(address, "MIRROR"))
+                .map(finding -> finding.severity().word() + " "
+                        + finding.sentence(Locale.ENGLISH).replace(address, "MIRROR"))
                 .toList();
     }
 
@@ -120,7 +122,8 @@ class DownloadsTest {
                 github_url: https://user:Planted-Secret@own.invalid
                 """).list("aarch64");
         assertThat(list)
-                .extracting(item -> item.source() + " " + item.location().replace(address, "MIRROR") + " " + item.hosts())
+                .extracting(
+                        item -> item.source() + " " + item.location().replace(address, "MIRROR") + " " + item.hosts())
                 .containsExactly(
                         "https://files.invalid/helm https://own.invalid/helm [control, worker]",
                         "https://files.invalid/tool-aarch64 https://own.invalid/tool-aarch64 [control, worker]",
@@ -137,7 +140,8 @@ class DownloadsTest {
     @Test
     void everythingThatIsMissingIsReportedAtOnce() throws IOException {
         var ca = new MirrorCa(authority.self().certificatePem());
-        assertThat(sentences(downloads("pause_image_repo: '{{ kube_image_repo }}/private/pause'").check(HOSTS, Optional.of(ca))))
+        assertThat(sentences(downloads("pause_image_repo: '{{ kube_image_repo }}/private/pause'")
+                        .check(HOSTS, Optional.of(ca))))
                 .containsExactly(
                         "error control cannot download https://MIRROR/files/other.invalid/etcd/v1.34.3.tgz: HTTP 404 Not Found.",
                         "error worker cannot pull MIRROR/library/proxy:v1: HTTP 404 Not Found.",
@@ -147,11 +151,13 @@ class DownloadsTest {
     @Test
     void aServerThatFailsAsAWholeIsOneFinding() throws IOException {
         // The server speaks TLS only, so plain HTTP gets no answer.
-        List<Finding> findings = downloads("helm_enabled: true\ngithub_url: http://" + address).check(List.of("worker"), Optional.empty());
+        List<Finding> findings = downloads("helm_enabled: true\ngithub_url: http://" + address)
+                .check(List.of("worker"), Optional.empty());
         assertThat(sentences(findings))
                 .satisfiesExactly(
                         files -> assertThat(files).startsWith("error worker cannot connect to http://MIRROR: "),
-                        images -> assertThat(images).startsWith("error The TLS certificate of MIRROR is not trusted on worker: "));
+                        images -> assertThat(images)
+                                .startsWith("error The TLS certificate of MIRROR is not trusted on worker: "));
     }
 
     @Test

@@ -49,7 +49,8 @@ class MirrorVariablesTest {
 
     @Test
     void aRegistryWithAPrivateCaIsVerifiedAndLeavesFilesAlone() throws IOException {
-        var mirror = new MirrorSettings(Optional.empty(), Optional.of("https://harbor/k8s"), Optional.of(Path.of("ca")));
+        var mirror =
+                new MirrorSettings(Optional.empty(), Optional.of("https://harbor/k8s"), Optional.of(Path.of("ca")));
         JsonNode variables = MirrorVariables.of(mirror, FakeDownloadDefaults.write(folder, FakeDownloadDefaults.FILE));
         assertThat(variables).isEqualTo(KubeYaml.read("""
                 kube_image_repo: harbor/k8s

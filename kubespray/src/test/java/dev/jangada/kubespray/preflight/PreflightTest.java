@@ -140,7 +140,9 @@ class PreflightTest {
                 "nameserver 10.0.0.2=>nameserver " + nameServer + "\nuplink 10.0.0.9");
         List<Finding> findings =
                 check("10.0.0.[11:13]", variables, host -> new FakeHost(host.name(), host.address(), changes));
-        assertThat(findings).hasSize(fix == null ? 0 : 1).allSatisfy(finding -> assertThat(finding.fix(Locale.ENGLISH)).endsWith(fix));
+        assertThat(findings)
+                .hasSize(fix == null ? 0 : 1)
+                .allSatisfy(finding -> assertThat(finding.fix(Locale.ENGLISH)).endsWith(fix));
     }
 
     @Test
