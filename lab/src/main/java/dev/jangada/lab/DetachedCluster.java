@@ -47,6 +47,15 @@ public record DetachedCluster(Path folder) {
         }
     }
 
+    /** Ends it as a power cut would, and keeps its folder. */
+    public void stop() {
+        try {
+            Run.end(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Ends it and deletes its folder. */
     public void down() {
         try {

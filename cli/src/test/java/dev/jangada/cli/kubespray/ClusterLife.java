@@ -58,6 +58,13 @@ final class ClusterLife {
                 new Step("reset", this::reset));
     }
 
+    /** Waits until an installed cluster is back after its hosts have booted. */
+    void awaitApiServer() {
+        await(
+                "the API server is ready",
+                () -> admin.kubectl("get", "--raw=/readyz").exit() == 0);
+    }
+
     private void init() throws IOException {
         admin.init("node1", oldVersion);
         admin.jangada("cluster", "check", "--connect");
@@ -81,7 +88,7 @@ final class ClusterLife {
         // The requests of Jangada's own check come from Python-urllib.
         String requests =
                 "grep -v -e /apt/ -e sha256: -e Python-urllib /var/log/mirror.log | awk '$9 == 200 {print $7}' | sort -u";
-        assertThat(lab.run("mirror", requests).orFail().lines()).containsExactlyInAnyOrderElementsOf(listed);
+        assertThat(lab.run(KubesprayLab.MIRROR, requests).orFail().lines()).containsExactlyInAnyOrderElementsOf(listed);
 
         String variables = "inventory/group_vars/all.yml";
         String addOns = "enable_dns_autoscaler: true\nhelm_enabled: true\n";
@@ -146,8 +153,8 @@ final class ClusterLife {
 
     private void replaceFirstNode() throws IOException {
         backUpAndVerify();
-        // The connection ends with the host.
-        var _ = lab.run("node1", "systemctl poweroff --force");
+        // The connection ends with the host. If the lab boots it again, it must not rejoin.
+        var _ = lab.run("node1", "systemctl disable etcd kubelet containerd && systemctl poweroff --force");
         admin.jangada("cluster", "remove-node", "node1", "--yes");
         admin.writeInventory(LATER_CONTROL_PLANE, List.of(WORKER));
         admin.jangada("cluster", "scale", "--yes");

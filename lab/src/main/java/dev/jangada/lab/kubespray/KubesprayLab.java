@@ -1,6 +1,8 @@
 package dev.jangada.lab.kubespray;
 
 import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.DetachedCluster;
+import dev.jangada.lab.HostNetwork;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Parts;
 import java.io.IOException;
@@ -20,6 +22,9 @@ public record KubesprayLab(Path folder) {
     /** The account that Ansible logs in to; it can use sudo without a password. */
     public static final String USER = "ops";
 
+    /** The name of the mirror's host. It logs all requests in {@code /var/log/mirror.log}. */
+    public static final String MIRROR = "mirror";
+
     /**
      * Starts the hosts, which needs root. The first start builds their file system and the mirror.
      *
@@ -29,12 +34,56 @@ public record KubesprayLab(Path folder) {
      */
     public static KubesprayLab start(Path folder, Path checkout, boolean detached) {
         var lab = new KubesprayLab(folder);
+        HostNetwork network = HostNetwork.create(folder, detached);
         try {
-            new LabBuilder(lab, checkout.toAbsolutePath().normalize(), detached).start();
+            new LabBuilder(lab, network).write(checkout.toAbsolutePath().normalize());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        HostBooter.bootAll(lab, network, detached);
         return lab;
+    }
+
+    /**
+     * Boots detached hosts again from their disks, with the same addresses, after {@link DetachedCluster#stop}.
+     *
+     * @throws LabException if the folder has no such hosts, or their addresses are in use
+     */
+    public void boot() {
+        if (!exists()) {
+            throw new LabException("there are no hosts for Kubespray in " + folder
+                    + "; start some with: lab/hosts up --kubespray DIR");
+        }
+        String subnet = address(MIRROR).replaceFirst("\\d+$", "0");
+        if (!HostNetwork.isFree(subnet)) {
+            throw new LabException("the network " + subnet
+                    + " of the hosts is in use; if they are running, stop them with: lab/hosts stop");
+        }
+        HostBooter.bootAll(this, HostNetwork.create(folder, subnet, true), true);
+    }
+
+    /** Whether the folder has such hosts, running or not. */
+    public boolean exists() {
+        return Files.exists(builtList());
+    }
+
+    /** The names of all hosts, the mirror first. */
+    List<String> hosts() {
+        return lines(knownHosts()).stream().map(line -> line.split(",", 2)[0]).toList();
+    }
+
+    /** The output of {@code lab/tools/kubespray/build} when the hosts were created. */
+    Path builtList() {
+        return folder.resolve("built");
+    }
+
+    /** A directory of {@link #builtList}: {@code host}, {@code mirror} or {@code packages}. */
+    Path built(String name) {
+        return lines(builtList()).stream()
+                .filter(line -> line.startsWith(name + " "))
+                .map(line -> Path.of(line.substring(name.length() + 1)))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The address of a host. */
@@ -62,7 +111,7 @@ public record KubesprayLab(Path folder) {
 
     /** The Kubernetes versions that the mirror has, oldest first. */
     public List<String> kubernetesVersions() {
-        return lines(folder.resolve("kubernetes-versions"));
+        return lines(built("mirror").resolve("kubernetes-versions"));
     }
 
     /** A home directory whose {@code .ssh} has the private key and the host keys. */

@@ -4,7 +4,6 @@ import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.HostNetwork;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.SshServer;
-import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.pki.Authority;
 import dev.jangada.lab.pki.Identity;
 import java.io.IOException;
@@ -14,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Starts the network, the mirror and the hosts of a {@link KubesprayLab}, and writes the files for their clients. */
+/** Writes the disks of the mirror and the hosts of a {@link KubesprayLab}, and the files for their clients. */
 final class LabBuilder {
 
     /** The last parts of the addresses of {@code node1} and the following hosts. */
@@ -23,36 +22,26 @@ final class LabBuilder {
     private static final int MIRROR_NUMBER = 2;
 
     private final KubesprayLab lab;
-    private final Path checkout;
-    private final boolean detached;
-    private final Path hostImage;
-    private final Path mirrorContent;
-    private final Path pythonPackages;
     private final HostNetwork network;
     private final String mirror;
 
-    LabBuilder(KubesprayLab lab, Path checkout, boolean detached) {
-        this.checkout = checkout;
+    LabBuilder(KubesprayLab lab, HostNetwork network) {
         this.lab = lab;
-        this.detached = detached;
-        List<Path> built = run(Parts.root().resolve("lab/tools/kubespray/build").toString(), checkout.toString())
-                .lines()
-                .map(line -> Path.of(line.split(" ", 2)[1]))
-                .toList();
-        this.hostImage = built.get(0);
-        this.mirrorContent = built.get(1);
-        this.pythonPackages = built.get(2);
-        this.network = HostNetwork.create(lab.folder(), detached);
+        this.network = network;
         this.mirror = network.address(MIRROR_NUMBER);
     }
 
-    void start() throws IOException {
+    void write(Path checkout) throws IOException {
+        append(
+                lab.builtList(),
+                run(Parts.root().resolve("lab/tools/kubespray/build").toString(), checkout.toString()));
+        Path mirrorContent = lab.built("mirror");
         Files.createDirectories(lab.privateKey().getParent());
         SshServer.newKey(lab.privateKey(), "ed25519", "");
         Authority authority = Authority.create("mirror-ca");
-        startMirror(authority.server("mirror", mirror));
+        writeMirror(authority.server("mirror", mirror));
         for (int number : HOST_NUMBERS) {
-            startHost(number);
+            writeHost(number);
         }
         append(lab.sshConfiguration(), """
                 Host *
@@ -65,7 +54,6 @@ final class LabBuilder {
         append(lab.variables(), HostFiles.resource("variables.yml"));
         append(lab.variables(), Files.readString(mirrorContent.resolve("variables.yml")));
         append(lab.variables(), "\nansible_ssh_private_key_file: " + lab.privateKey() + "\n");
-        Files.copy(mirrorContent.resolve("kubernetes-versions"), lab.folder().resolve("kubernetes-versions"));
         Path caFile = Files.writeString(
                 lab.folder().resolve("mirror-ca.crt"), authority.self().certificatePem());
         append(lab.settings(), """
@@ -73,12 +61,12 @@ final class LabBuilder {
                   packages: %s
                   mirror: https://%s
                   mirrorCaFile: %s
-                """.formatted(checkout, pythonPackages, mirror, caFile));
+                """.formatted(checkout, lab.built("packages"), mirror, caFile));
     }
 
-    private void startMirror(Identity certificate) throws IOException {
-        Path folder = lab.folder().resolve("mirror");
-        HostFiles files = connectedFiles(folder, "mirror", mirror);
+    private void writeMirror(Identity certificate) throws IOException {
+        Path folder = lab.folder().resolve(KubesprayLab.MIRROR);
+        HostFiles files = connectedFiles(folder, KubesprayLab.MIRROR, mirror);
         files.file("/etc/mirror/tls.crt", 0644, certificate.certificatePem());
         files.file("/etc/mirror/tls.key", 0600, certificate.keyPem());
         files.file("/etc/mirror/nginx.conf", 0644, HostFiles.resource("nginx.conf"));
@@ -93,13 +81,9 @@ final class LabBuilder {
                 }
                 """);
         files.service("name-server", "exec", "/srv/mirror/coredns -conf /etc/mirror/Corefile");
-        var _ = SystemdHost.start(
-                folder,
-                host -> host.connected(network, "mirror", mirror).shown(mirrorContent, "/srv/mirror"),
-                detached);
     }
 
-    private void startHost(int number) throws IOException {
+    private void writeHost(int number) throws IOException {
         String name = "node" + (HOST_NUMBERS.indexOf(number) + 1);
         String address = network.address(number);
         Path folder = lab.folder().resolve(name);
@@ -110,16 +94,11 @@ final class LabBuilder {
         String prefix = address.substring(0, address.lastIndexOf('.'));
         String all = HOST_NUMBERS.stream().map(String::valueOf).collect(Collectors.joining(" "));
         files.service("prepare-host", "oneshot", "/usr/lib/lab/prepare-host " + prefix + " " + number + " " + all);
-        // containerd cannot keep its overlays on an overlay, and reset.yml cannot delete a mount point in /var/lib.
-        Path state = folder.resolve("var-lib");
-        var _ = run("cp", "-a", hostImage.resolve("var/lib").toString(), state.toString());
-        var _ = SystemdHost.start(
-                folder,
-                host -> host.connected(network, name, address)
-                        .containers()
-                        .programs(hostImage)
-                        .kept(state, "/var/lib"),
-                detached);
+        var _ = run(
+                "cp",
+                "-a",
+                lab.built("host").resolve("var/lib").toString(),
+                HostBooter.varLib(folder).toString());
     }
 
     /** The files of a host with a name and sshd; clients learn its address and its key. */

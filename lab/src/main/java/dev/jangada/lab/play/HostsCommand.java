@@ -18,7 +18,8 @@ import java.util.Locale;
 /** What the script {@code lab/hosts} runs: hosts that outlive the command, for a person to play with. */
 final class HostsCommand {
 
-    private static final String USAGE = "say: lab/hosts up|ssh|list|down; the first lines of the script tell more";
+    private static final String USAGE =
+            "say: lab/hosts up|ssh|list|stop|start|down; the first lines of the script tell more";
     private static final String KUBESPRAY = "--kubespray";
 
     private final PrintStream say = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -43,6 +44,8 @@ final class HostsCommand {
         switch (words.isEmpty() ? "" : words.getFirst()) {
             case "up" -> up(words.subList(1, words.size()));
             case "down" -> down();
+            case "stop" -> hosts.stop();
+            case "start" -> new KubesprayLab(hosts.folder()).boot();
             case "list" -> list();
             default -> throw new LabException(USAGE);
         }
@@ -51,6 +54,10 @@ final class HostsCommand {
     private void up(List<String> words) {
         if (hosts.isUp()) {
             throw new LabException("the hosts are up already; see lab/hosts list");
+        }
+        if (new KubesprayLab(hosts.folder()).exists()) {
+            throw new LabException(
+                    "stopped hosts exist; boot them with lab/hosts start, or delete them with lab/hosts down");
         }
         if (words.contains(KUBESPRAY)) {
             upForKubespray(words);
