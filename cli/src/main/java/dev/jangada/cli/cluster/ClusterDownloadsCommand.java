@@ -12,6 +12,7 @@ import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.download.Download;
 import dev.jangada.kubespray.download.DownloadMessage;
 import dev.jangada.kubespray.download.Downloads;
+import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,14 +61,15 @@ final class ClusterDownloadsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PlannedCluster cluster = inventory.cluster(jangada);
+        Passwords passwords = kubespray.passwords(jangada);
+        PlannedCluster cluster = inventory.cluster(jangada, passwords);
         Path checkout = kubespray.toolchain(jangada, cluster.release()).kubespray();
         List<Download> downloads = OwnValidation.withRunner(
                 jangada,
                 cluster,
                 inventory.place(jangada),
                 kubespray,
-                kubespray.passwords(jangada),
+                passwords,
                 (runner, folder) -> new Downloads(runner, folder, checkout).list(architecture.machine));
         if (output.isJson()) {
             json(cluster, downloads);
