@@ -4,6 +4,24 @@
 - name: Common tasks for every playbooks
   import_playbook: playbooks/boilerplate.yml
 
+- name: Prepare for etcd install
+  hosts: k8s_cluster:etcd
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [preinstall]
+  tasks:
+    - name: Download_file | Download item
+      # On this machine, because get_url needs Python.
+      get_url:
+        url: "{{ stand_in_url }}"
+        dest: "{{ inventory_dir }}/download"
+        use_proxy: false
+      delegate_to: localhost
+      become: false
+      run_once: true
+      no_log: "{{ not unsafe_show_logs | default(false) }}"
+      when: stand_in_url is defined
+
 - name: Install etcd
   hosts: etcd
   gather_facts: false
@@ -39,6 +57,7 @@
         if [ -e /run/broken ]; then
           echo 'kubeadm join --token abcdef.0123456789abcdef --password Planted-Secret-31'
           printf '%s\n' '-----BEGIN EC PRIVATE KEY-----' MHcCAQEEIPlanted '-----END EC PRIVATE KEY-----'
+          echo 'error execution phase preflight: Port 6443 is in use' >&2
           exit 1
         fi
         if command -v kubelet; then
@@ -52,6 +71,8 @@
     - name: Kubeadm | Wait for the API server
       raw: |
         command -v kubelet || exit 0
+        sed -n '/^---/,$p' /etc/kubernetes/kubeadm-config.yaml | sed 1d |
+          kubectl --kubeconfig=/etc/kubernetes/super-admin.conf create configmap kubeadm-config --namespace=kube-system --from-file=ClusterConfiguration=/dev/stdin
         kubectl --kubeconfig=/etc/kubernetes/super-admin.conf create clusterrolebinding kubeadm:cluster-admins --clusterrole=cluster-admin --group=kubeadm:cluster-admins
       register: answer
       until: answer.rc == 0

@@ -35,6 +35,5 @@
     - name: Remove-node | Drain node except daemonsets resource
       raw: echo '{{ inventory_hostname }}' >>/run/drained
       delegate_to: "{{ groups['kube_control_plane'] | first }}"
-    - name: Reset | delete some files and directories
-      raw: rm -rf /etc/kubernetes /etc/etcd.env /var/lib/etcd
+    - import_role: {name: reset}
       when: reset_nodes | default(true) | bool

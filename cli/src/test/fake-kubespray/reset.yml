@@ -20,15 +20,4 @@
       when:
         - not reset_confirmation | default(false) | bool
         - not reset_confirmation_prompt.user_input | default("") == "yes"
-    - name: Reset | stop services
-      raw: |
-        if command -v kubelet; then
-          systemctl disable --now kubelet
-          crictl rmp --all --force
-          systemctl disable --now containerd
-        fi
-        [ ! -e /etc/etcd.env ] || systemctl disable --now etcd
-    - name: Reset | delete some files and directories
-      raw: |
-        rm -rf /etc/kubernetes /etc/etcd.env /etc/ssl/etcd /var/lib/etcd /var/lib/kubelet
-        command -v kubelet || rm -f /usr/local/bin/kubectl
+    - import_role: {name: reset}

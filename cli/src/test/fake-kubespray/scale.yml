@@ -6,6 +6,7 @@
   hosts: kube_node
   gather_facts: false
   any_errors_fatal: true
+  roles: [preinstall]
   tasks:
     - name: Write kubelet config file
       raw: mkdir -p /etc/kubernetes; echo scale.yml >>/etc/kubernetes/kubelet.conf

@@ -18,5 +18,9 @@
   serial: 1
   roles: [kubespray_defaults]
   tasks:
+    - name: Confirm node upgrade
+      pause:
+        prompt: "Ready to upgrade node {{ inventory_hostname }}? (Press Enter to continue or Ctrl+C for other options)"
+      when: upgrade_node_confirm | default(false)
     - name: Kubeadm | Upgrade first control plane node to {{ kube_version }}
       raw: sed -i 's/:v.*/:v{{ kube_version }}/' /etc/kubernetes/manifests/kube-apiserver.yaml

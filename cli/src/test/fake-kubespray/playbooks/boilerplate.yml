@@ -8,6 +8,10 @@
       assert:
         that: groups.get('kube_control_plane')
       run_once: true
+    - name: Stop if even number of etcd hosts
+      assert:
+        that: groups.get('etcd', groups.kube_control_plane) | length is odd
+      run_once: true
     - name: Stop if unsupported options selected
       assert:
         that: kube_network_plugin | default('calico') in ['calico', 'cilium', 'flannel']

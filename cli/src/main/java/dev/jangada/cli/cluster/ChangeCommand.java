@@ -44,7 +44,9 @@ abstract class ChangeCommand implements Callable<Integer> {
      * @throws Problem if the run would pause for a confirmation, and nobody can answer
      */
     final void print(ChangedCluster changed, RunPlan plan) {
-        print(ClusterMessage.PLAN, changed.cluster().release());
+        print(
+                plan.runsKubespray() ? ClusterMessage.PLAN : ClusterMessage.OWN_PLAN,
+                changed.cluster().release());
         PrintWriter out = jangada.terminal().out();
         plan.playbooks().forEach(playbook -> out.println("  " + ShellWords.of(playbook.words())));
         plan.notes()

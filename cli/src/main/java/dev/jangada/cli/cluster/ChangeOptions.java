@@ -2,7 +2,10 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.access.HostKeyOption;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.run.RunPlan;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -19,31 +22,34 @@ final class ChangeOptions {
     @Mixin
     private KubesprayOptions kubespray = new KubesprayOptions();
 
+    @Mixin
+    private FindingOptions ignored = new FindingOptions();
+
     /** Reads the inventory, and looks at all hosts. */
     ChangedCluster cluster(Jangada jangada) {
-        return ChangedCluster.read(jangada, inventory, hostKeys, kubespray, false);
+        return ChangedCluster.read(jangada, inventory, hostKeys, kubespray, ignored, false);
     }
 
     /**
      * Checks the inventory, and looks at all hosts.
      *
-     * @throws dev.jangada.problem.Problem if Kubespray would fail with it or do harm
+     * @throws Problem if Kubespray would fail with it or do harm
      */
     ChangedCluster checkedCluster(Jangada jangada) {
-        return ChangedCluster.read(jangada, inventory, hostKeys, kubespray, true);
+        return ChangedCluster.read(jangada, inventory, hostKeys, kubespray, ignored, true);
     }
 
     /**
      * Tries the downloads of a plan from its hosts, if the settings name a mirror.
      *
-     * @throws dev.jangada.problem.Problem if one fails; they are printed
+     * @throws Problem if one fails; they are printed
      */
     void requireDownloads(Jangada jangada, ChangedCluster changed, RunPlan plan) {
-        changed.requireNoErrors(
-                jangada,
-                DownloadCheck.findings(
-                        jangada, changed.cluster(), changed.inventory(), kubespray, changed.passwords(), plan.hosts()),
-                ClusterMessage.BAD_DOWNLOADS);
+        List<Finding> findings = DownloadCheck.findings(
+                jangada, changed.cluster(), changed.inventory(), kubespray, changed.passwords(), plan.hosts());
+        if (changed.hasErrors(jangada, findings)) {
+            throw new Problem(ExitCode.REFUSED, ClusterMessage.BAD_DOWNLOADS);
+        }
     }
 
     /**
@@ -59,6 +65,7 @@ final class ChangeOptions {
     String command(Jangada jangada, List<String> words) {
         var options = new ArrayList<>(hostKeys.arguments());
         options.addAll(kubespray.arguments());
+        options.addAll(ignored.arguments());
         return inventory.command(jangada, words, options);
     }
 }

@@ -46,6 +46,7 @@ import java.util.function.Supplier;
  * @param hosts its hosts
  * @param installed what is installed there
  * @param runs what this machine has done with clusters before
+ * @param ignored the findings that the user proceeds past
  */
 record ChangedCluster(
         String name,
@@ -55,7 +56,8 @@ record ChangedCluster(
         HostFinder finder,
         ClusterHosts hosts,
         InstalledHosts installed,
-        ClusterRuns runs) {
+        ClusterRuns runs,
+        FindingOptions ignored) {
 
     /** A host whose network is restarted does not answer for a while. */
     private static final Duration SILENCE = Duration.ofMinutes(2);
@@ -74,14 +76,18 @@ record ChangedCluster(
             InventoryOptions options,
             HostKeyOption hostKeys,
             KubesprayOptions kubespray,
+            FindingOptions ignored,
             boolean isChecked) {
-        PlannedCluster cluster = options.cluster(jangada);
+        Passwords passwords = kubespray.passwords(jangada);
+        PlannedCluster cluster = options.cluster(jangada, passwords);
         NetworkSettings networks = jangada.globals().settings().networks();
         refuse(
                 jangada,
                 cluster,
-                isChecked ? ClusterCheck.of(cluster, networks, Optional.empty()) : ClusterCheck.ofTargets(cluster));
-        Passwords passwords = kubespray.passwords(jangada);
+                ignored.apply(
+                        isChecked
+                                ? ClusterCheck.of(cluster, networks, Optional.empty())
+                                : ClusterCheck.ofTargets(cluster)));
         HostFinder finder = options.hosts(jangada, hostKeys, passwords);
         ClusterHosts hosts = finder.require();
         Path inventory = hosts.inventory().orElseThrow(() -> new Problem(ExitCode.USAGE, ClusterMessage.NO_INVENTORY));
@@ -91,7 +97,7 @@ record ChangedCluster(
         }
         ClusterRuns runs = KubesprayRun.runs(jangada);
         InstalledHosts installed = installed(cluster, finder, hosts).without(runs.halfAdded(name));
-        return new ChangedCluster(name, cluster, inventory, passwords, finder, hosts, installed, runs);
+        return new ChangedCluster(name, cluster, inventory, passwords, finder, hosts, installed, runs, ignored);
     }
 
     private static InstalledHosts installed(PlannedCluster cluster, HostFinder finder, ClusterHosts hosts) {
@@ -113,7 +119,7 @@ record ChangedCluster(
      * @throws Problem if it finds other hosts, groups or values than those that were checked; they are printed
      */
     void requireSameForAnsible(Jangada jangada, Toolchain toolchain) {
-        refuse(jangada, cluster, OwnValidation.differences(cluster, inventory, toolchain, passwords));
+        refuse(jangada, cluster, ignored.apply(OwnValidation.differences(cluster, inventory, toolchain, passwords)));
     }
 
     /** Chooses playbooks for it. */
@@ -122,16 +128,18 @@ record ChangedCluster(
     }
 
     /**
-     * Prints the errors among some findings.
+     * Prints the errors among some findings, including the ignored ones.
      *
-     * @throws Problem if there are any
+     * @throws Problem if one is not ignored
      */
-    static void refuse(Jangada jangada, PlannedCluster cluster, List<Finding> findings) {
+    private static void refuse(Jangada jangada, PlannedCluster cluster, List<Finding> findings) {
         List<Finding> errors = findings.stream()
-                .filter(finding -> finding.severity() == Severity.ERROR)
+                .filter(finding -> finding.severity() == Severity.ERROR || finding.isIgnored())
                 .toList();
         if (!errors.isEmpty()) {
             FindingsText.print(jangada.terminal(), cluster, errors, false);
+        }
+        if (FindingsText.errors(errors) > 0) {
             throw new Problem(ExitCode.REFUSED, ClusterMessage.NOT_BEGUN);
         }
     }
@@ -147,12 +155,12 @@ record ChangedCluster(
         refuse(
                 jangada,
                 cluster,
-                ClusterCheck.ofRunning(
+                ignored.apply(ClusterCheck.ofRunning(
                         cluster,
                         before.flatMap(run -> VersionNumber.of(run.release())),
                         before.map(ClusterRun::values).orElse(Map.of()),
                         onlyEtcd ? List.of() : installed.kubernetes(),
-                        installed.etcd()));
+                        installed.etcd())));
     }
 
     /**
@@ -175,26 +183,18 @@ record ChangedCluster(
                     .filter(finding -> !finding.id().equals(REMAINS))
                     .toList();
         }
-        if (!findings.isEmpty()) {
-            FindingsText.print(jangada.terminal(), cluster, findings, true);
-        }
-        if (FindingsText.errors(findings) > 0 && !cluster.values().isTrue("ignore_assert_errors")) {
+        if (hasErrors(jangada, findings) && !cluster.values().isTrue("ignore_assert_errors")) {
             throw new Problem(ExitCode.REFUSED, ClusterMessage.BAD_HOSTS);
         }
     }
 
-    /**
-     * Prints findings about the hosts.
-     *
-     * @throws Problem with a message if there are errors among them
-     */
-    void requireNoErrors(Jangada jangada, List<Finding> findings, ClusterMessage refusal) {
+    /** Prints findings about the hosts, and returns whether there are errors among them that are not ignored. */
+    boolean hasErrors(Jangada jangada, List<Finding> found) {
+        List<Finding> findings = ignored.apply(found);
         if (!findings.isEmpty()) {
             FindingsText.print(jangada.terminal(), cluster, findings, true);
         }
-        if (FindingsText.errors(findings) > 0) {
-            throw new Problem(ExitCode.REFUSED, refusal);
-        }
+        return FindingsText.errors(findings) > 0;
     }
 
     /** The settings can be for another cluster than an inventory on the command line, and its name must not confirm a reset then. */

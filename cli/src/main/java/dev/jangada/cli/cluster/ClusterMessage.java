@@ -57,8 +57,6 @@ enum ClusterMessage implements Message {
     ASK_RESERVED,
     /** Directory, number of hosts, topology. */
     INIT_DONE,
-    /** Directory, number of changes. */
-    IMPORT_DONE,
     /** Command. */
     NEXT,
 
@@ -205,4 +203,6 @@ enum ClusterMessage implements Message {
     ASK_REMOVE_LOST,
     /** The hosts cannot download all that a run needs. */
     BAD_DOWNLOADS,
+    /** Before a plan that has none of Kubespray's playbooks. */
+    OWN_PLAN,
 }

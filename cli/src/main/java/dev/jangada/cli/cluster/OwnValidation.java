@@ -52,11 +52,7 @@ final class OwnValidation {
     /** Where Ansible reads an inventory differently, as far as Jangada relies on it. */
     static List<Finding> differences(PlannedCluster cluster, Path inventory, Toolchain toolchain, Passwords passwords) {
         return InventoryComparison.of(
-                cluster,
-                inventory,
-                toolchain,
-                passwords,
-                name -> KubesprayVariables.of(name).isPresent());
+                cluster, inventory, toolchain, passwords, KubesprayVariables.reliedOn()::contains);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.jangada.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.Main;
 import dev.jangada.cli.serve.RunningPages;
@@ -14,6 +15,8 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +78,12 @@ final class ClusterLifeTest {
             cp -r /root/.ssh /home/ana
             chown -R ana /home/ana/.ssh
             """);
+        // As on Debian 12.
+        hosts.all(host -> host.shell("""
+            mkdir -p /etc/sysctl.d /etc/nginx
+            echo vm.swappiness=1 >/etc/sysctl.conf
+            ln -sf ../sysctl.conf /etc/sysctl.d/99-sysctl.conf
+            """));
         kubespray = new FakeKubespray(folder);
         settings = folder.resolve("jangada.yaml");
         settings("2.30.0");
@@ -200,9 +209,18 @@ final class ClusterLifeTest {
     @Test
     @Order(4)
     void oneHostIsRemoved() throws IOException {
-        assertThat(cluster("remove-node node1 --yes").err()).contains("first host in the group kube_control_plane");
+        assertThat(cluster("remove-node node1 --yes").err()).contains("no installed host would be left");
         assertThat(cluster("remove-node all --yes").err()).contains("all is not in the inventory");
-        assertThat(done("remove-node node4 --yes").out()).contains("Take node4 out of the inventory");
+        assertThat(hosts.host("node4").read("/etc/resolv.conf")).contains("10.233.0.3");
+        CliResult ran = done("remove-node node4 --yes");
+        assertThat(ran.out())
+                .contains(
+                        "  /etc/nginx (node4)",
+                        "masked systemd units: /etc/systemd/system/swap.target (node4)",
+                        "jangada cluster remove-node node4 --sweep",
+                        "Take node4 out of the inventory");
+        assertThat(hosts.host("node4").read("/etc/resolv.conf").strip())
+                .isEqualTo("nameserver " + hosts.host("node4").address());
         assertThat(hosts.host("node1").read("/run/drained")).isEqualTo("node4\n");
         assertThat(kubelet("node4")).isEmpty();
         assertThat(kubelet("node3")).isNotEmpty();
@@ -218,8 +236,13 @@ final class ClusterLifeTest {
                 .contains(
                         "Kubernetes 1.34.3 is installed, and the inventory asks for 1.35.4", "jangada cluster upgrade");
         assertThat(cluster("upgrade --yes").err()).contains("--without-backup");
-        CliResult ran = done("upgrade --yes --without-backup");
-        assertThat(ran.err()).contains("Playbook upgrade-cluster.yml");
+        Path variables = Files.createDirectories(folder.resolve("group_vars")).resolve("all.yml");
+        Files.writeString(variables, "upgrade_node_confirm: true\n");
+        assertThat(cluster("upgrade --yes --without-backup").err()).contains("a person must confirm each node");
+        CliResult ran = CliResult.typing(kubespray.environment(), "\nyes\n", words("upgrade --yes --without-backup"));
+        Files.delete(variables);
+        assertThat(ran.code()).as(ran.out() + ran.err()).isZero();
+        assertThat(ran.err()).contains("Playbook upgrade-cluster.yml", "Ready to upgrade node node1? Type");
         assertThat(ran.out()).contains("upgrade of lab: done", "1.35.4");
         assertThat(hosts.host("node1").read("/etc/etcd.env")).contains("etcd 3.6.10");
         settings("2.29.1");
@@ -236,7 +259,8 @@ final class ClusterLifeTest {
         assertThat(ran.out())
                 .contains(
                         "install of lab: failed",
-                        "node1 failed at \"Kubeadm | Initialize first control plane node\": non-zero return code",
+                        "node1 failed at \"Kubeadm | Initialize first control plane node\": rc=1: ",
+                        "Port 6443 is in use",
                         "only partly changed",
                         "jangada cluster install --vault-password-file");
         JsonNode runs = Json.mapper().readTree(cluster("runs -o json").out()).get("runs");
@@ -315,7 +339,8 @@ final class ClusterLifeTest {
     @Order(9)
     void aResetShowsWhatIsLostAndWantsABackupAndTheName() throws IOException {
         CliResult plan = done("reset --plan");
-        assertThat(plan.out()).contains("2 hosts", "deployment: 1", "\nNamespaces: shop\n");
+        assertThat(plan.out())
+                .contains("2 hosts", "deployment: 1", "\nNamespaces: shop\n", "  /etc/nginx (node1, node2)");
         assertThat(cluster("reset --yes").err()).contains("--without-backup");
         CliResult other = CliResult.typing(kubespray.environment(), "prod\n", words("reset --without-backup"));
         assertThat(other.code()).isEqualTo(5);
@@ -332,6 +357,8 @@ final class ClusterLifeTest {
         assertThat(kubelet("node1")).isEmpty();
         assertThat(kubelet("node2")).isEmpty();
         assertThat(ran.out()).contains("downloaded files: /tmp/releases (node1)", "jangada cluster reset --sweep");
+        assertThat(hosts.host("node1").read("/etc/sysctl.d/99-sysctl.conf")).contains("vm.swappiness=1");
+        assertThat(hosts.host("node1").read("/etc/resolv.conf")).doesNotContain("10.233.0.3", "cluster.local");
     }
 
     @Test
@@ -343,7 +370,9 @@ final class ClusterLifeTest {
             touch /var/backups/etcd-2026-12-01_10:00:00/snapshot.db /etc/docker/daemon.json /usr/local/bin/own-tool
             """);
         assertThat(done("reset --sweep --yes").out())
-                .contains("programs: /usr/local/bin/etcdutl (node1, node2)", "copies of etcd's data", "Removed.");
+                .contains("programs: /usr/local/bin/etcdutl (node1, node2)", "groups: kube-cert", "Removed.")
+                .containsOnlyOnce("copies of etcd's data, with all Secrets: /var/backups/etcd-2026-12-01");
+        assertThat(host.shell("ls /etc/systemd/system; getent group")).doesNotContain("swap.target", "kube-cert");
         assertThat(host.has("/tmp/releases")).isFalse();
         assertThat(host.has("/usr/local/bin/etcdutl")).isFalse();
         assertThat(host.has("/var/backups/etcd-2026-12-01_10:00:00/snapshot.db"))
@@ -351,5 +380,31 @@ final class ClusterLifeTest {
         assertThat(host.has("/etc/docker/daemon.json")).isTrue();
         assertThat(host.has("/usr/local/bin/own-tool")).isTrue();
         assertThat(done("reset --sweep --yes").err()).contains("nothing on the hosts that can be removed");
+    }
+
+    @Test
+    @Order(11)
+    void aMissingDownloadIsNamedAlthoughKubesprayHidesIt() throws IOException {
+        HttpServer mirror = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        mirror.start();
+        try {
+            String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/runc";
+            Files.writeString(folder.resolve("group_vars/all.yml"), "stand_in_url: " + url + "\n");
+            assertThat(cluster("install --yes").out()).contains("Download item\": " + url, "404");
+        } finally {
+            mirror.stop(0);
+        }
+    }
+
+    /** Ansible also reads the group_vars of a fork of Kubespray, which override those of the inventory. */
+    @Test
+    @Order(12)
+    void aRunIsRefusedIfAnsibleReadsOtherValues() throws IOException {
+        kubespray.commit("group_vars/all.yml", "kube_network_plugin: flannel\n");
+        settings("2.31.0");
+        CliResult ran = cluster("install --yes");
+        assertThat(ran.code()).as(ran.out() + ran.err()).isEqualTo(5);
+        assertThat(ran.out()).contains("different values of kube_network_plugin for node1, node2");
+        assertThat(ran.err()).doesNotContain("Playbook");
     }
 }

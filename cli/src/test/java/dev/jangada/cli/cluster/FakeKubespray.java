@@ -67,9 +67,16 @@ final class FakeKubespray {
 
     /** Makes the next release, which installs other versions. */
     void release(String kubernetes, String etcd) throws IOException {
-        Files.writeString(
-                repository.resolve("roles/kubespray_defaults/defaults/main.yml"),
+        commit(
+                "roles/kubespray_defaults/defaults/main.yml",
                 "kube_version: " + kubernetes + "\netcd_version: " + etcd + "\n");
+    }
+
+    /** Adds or replaces a file, in a new commit. */
+    void commit(String file, String content) throws IOException {
+        Path path = repository.resolve(file);
+        Files.createDirectories(path.resolveSibling(""));
+        Files.writeString(path, content);
         commit();
     }
 

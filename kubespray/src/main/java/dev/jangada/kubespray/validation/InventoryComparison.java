@@ -2,7 +2,6 @@ package dev.jangada.kubespray.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
 import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.check.Severity;
@@ -55,15 +54,18 @@ public final class InventoryComparison {
             Toolchain toolchain,
             Passwords passwords,
             Predicate<String> variables) {
-        Map<String, List<String>> runtimeGroups = Map.of(
-                "kube_control_plane", cluster.hosts(HostRole.CONTROL_PLANE),
-                "kube_node", cluster.groups().getOrDefault("kube-node", List.of()),
-                "k8s_cluster", cluster.nodes());
         var comparison = new InventoryComparison(ListedInventory.read(
-                toolchain.python(), Optional.of(toolchain.kubespray()), inventory, passwords, runtimeGroups));
+                toolchain.python(),
+                Optional.of(toolchain.kubespray()),
+                inventory,
+                passwords,
+                cluster.inventory().runtimeGroups()));
         comparison.groups(cluster.groups());
         comparison.variables(
-                cluster.hosts(),
+                // With a file that only Ansible can decrypt, Jangada treats the values as unknown.
+                cluster.hosts().stream()
+                        .filter(host -> cluster.values(host).unreadFiles().isEmpty())
+                        .toList(),
                 host -> cluster.values(host).names(),
                 (host, name) -> cluster.values(host).written(name),
                 variables);

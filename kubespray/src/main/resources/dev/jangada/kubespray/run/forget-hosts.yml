@@ -11,7 +11,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    step: sh -c {{ (lookup('file', 'kubectl.sh') ~ '\n' ~ lookup('file', 'forget-hosts.sh')) | quote }} forget-hosts.sh
+    step: sh -c {{ (lookup('file', 'kubectl.sh', rstrip=false) ~ lookup('file', 'forget-hosts.sh')) | quote }} forget-hosts.sh
     addresses: "{{ ([new_address] + old_addresses) | map('quote') | join(' ') }}"
     kubeconfig: "{{ artifacts_dir | default(inventory_dir ~ '/artifacts') }}/admin.conf"
   tasks:
