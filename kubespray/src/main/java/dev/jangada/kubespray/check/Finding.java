@@ -88,7 +88,7 @@ public record Finding(
                 .toList();
     }
 
-    /** What a user passes to proceed past this finding and no other: {@code changed-value:dns_domain}. */
+    /** What a user passes to proceed past this finding: {@code changed-value:dns_domain}. */
     public String selector() {
         return id() + variable.or(() -> host).map(subject -> ":" + subject).orElse("");
     }

@@ -101,21 +101,21 @@ final class HostRules {
         }
     }
 
-    /** Two names for one machine. Hosts behind a gateway can share its address, with a port for each. */
+    /** Two names for one machine. Hosts behind a gateway can share its address, with a port for each. Ansible prefers the old variable names. */
     static void sshAddresses(PlannedCluster cluster, List<Finding> findings) {
         var known = new HashMap<String, String>();
         for (String host : cluster.hosts()) {
             VariableValues values = cluster.values(host);
-            values.text("ansible_host")
-                    .or(() -> values.text("ansible_ssh_host"))
+            values.text("ansible_ssh_host")
+                    .or(() -> values.text("ansible_host"))
                     .ifPresent(address -> {
-                        String port = values.text("ansible_port")
-                                .or(() -> values.text("ansible_ssh_port"))
+                        String port = values.text("ansible_ssh_port")
+                                .or(() -> values.text("ansible_port"))
                                 .orElse("22");
                         String other = known.putIfAbsent(address + " " + port, host);
                         if (other != null) {
                             findings.add(Finding.on(
-                                    host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, address, "ansible_host"));
+                                    host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, address, "ansible_host").in(cluster.inventory().ansible().fileOf(host)));
                         }
                     });
         }

@@ -80,7 +80,7 @@ final class NetworkRules {
                                     host,
                                     address,
                                     network.variable(),
-                                    network.range()))));
+                                    network.range()).about(network.variable(), cluster.values()))));
         }
     }
 
@@ -158,7 +158,7 @@ final class NetworkRules {
                             network.variable(),
                             network.range(),
                             fitting,
-                            nodes));
+                            nodes).about(network.variable(), cluster.values()));
                 } else if (fitting < settings.plannedNodes()) {
                     findings.add(Finding.of(
                             WARNING,

@@ -145,7 +145,7 @@ public final class PlannedCluster {
     /** The address of a host in the cluster's network: {@code ip}, or else the one for SSH, if it is no name. */
     public Optional<AddressRange> address(String host) {
         VariableValues variables = values(host);
-        return Stream.of("ip", "ansible_host", "ansible_ssh_host")
+        return Stream.of("ip", "ansible_ssh_host", "ansible_host")
                 .filter(name -> variables.text(name).isPresent()
                         || (variables.written(name).isPresent() && variables.isUnknown(name)))
                 .findFirst()

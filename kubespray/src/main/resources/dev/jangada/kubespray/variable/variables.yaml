@@ -461,7 +461,6 @@ etcd_version:
   en: Version of etcd. By default, it depends on kube_version.
   pt: Versão do etcd. Por padrão, depende de kube_version.
 etcd_data_dir:
-  cluster: false
   fixed: true
   type: path
   default: /var/lib/etcd
