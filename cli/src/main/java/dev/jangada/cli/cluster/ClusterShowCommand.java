@@ -11,7 +11,7 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Json;
-import dev.jangada.kubespray.check.CheckMessage;
+import dev.jangada.kubespray.check.text.CheckMessage;
 import dev.jangada.kubespray.cluster.ClusterNetwork;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;

@@ -2,9 +2,9 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.kubespray.check.CheckMessage;
 import dev.jangada.kubespray.check.Finding;
 import dev.jangada.kubespray.check.Severity;
+import dev.jangada.kubespray.check.text.CheckMessage;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.plan.PlanMessage;
 import dev.jangada.problem.ExitCode;

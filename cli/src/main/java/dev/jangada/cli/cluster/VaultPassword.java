@@ -2,7 +2,7 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.files.UserText;
 import dev.jangada.hosts.inventory.ansible.AnsibleVault;
-import dev.jangada.kubespray.check.CheckMessage;
+import dev.jangada.kubespray.check.text.CheckMessage;
 import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;

@@ -115,7 +115,8 @@ final class HostRules {
                         String other = known.putIfAbsent(address + " " + port, host);
                         if (other != null) {
                             findings.add(Finding.on(
-                                    host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, address, "ansible_host").in(cluster.inventory().ansible().fileOf(host)));
+                                            host, ERROR, Rule.DUPLICATE_ADDRESS, other, host, address, "ansible_host")
+                                    .in(cluster.inventory().ansible().fileOf(host)));
                         }
                     });
         }

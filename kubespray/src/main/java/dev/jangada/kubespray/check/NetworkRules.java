@@ -74,13 +74,14 @@ final class NetworkRules {
                     .ifPresent(address -> networks.stream()
                             .filter(network -> network.range().overlaps(address))
                             .forEach(network -> findings.add(Finding.on(
-                                    host,
-                                    ERROR,
-                                    Rule.HOST_IN_NETWORK,
-                                    host,
-                                    address,
-                                    network.variable(),
-                                    network.range()).about(network.variable(), cluster.values()))));
+                                            host,
+                                            ERROR,
+                                            Rule.HOST_IN_NETWORK,
+                                            host,
+                                            address,
+                                            network.variable(),
+                                            network.range())
+                                    .about(network.variable(), cluster.values()))));
         }
     }
 
@@ -153,12 +154,13 @@ final class NetworkRules {
                 if (fitting < nodes) {
                     // Calico lets nodes share what is left.
                     findings.add(Finding.of(
-                            network.isFixedPart() ? ERROR : WARNING,
-                            Rule.SMALL_POD_NETWORK,
-                            network.variable(),
-                            network.range(),
-                            fitting,
-                            nodes).about(network.variable(), cluster.values()));
+                                    network.isFixedPart() ? ERROR : WARNING,
+                                    Rule.SMALL_POD_NETWORK,
+                                    network.variable(),
+                                    network.range(),
+                                    fitting,
+                                    nodes)
+                            .about(network.variable(), cluster.values()));
                 } else if (fitting < settings.plannedNodes()) {
                     findings.add(Finding.of(
                             WARNING,

@@ -240,7 +240,8 @@ final class ConvertedInventory {
                 ip.ifPresent(address -> add(host, "ip", address));
             }
             if (!variables.names().contains("access_ip")) {
-                ip.filter(address -> AddressRange.address(address).isPresent()).ifPresent(address -> add(host, "access_ip", address));
+                ip.filter(address -> AddressRange.address(address).isPresent())
+                        .ifPresent(address -> add(host, "access_ip", address));
             }
             int member = members.indexOf(host) + 1;
             if (member > 0 && !variables.names().contains("etcd_member_name")) {

@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.plan;
 
 import dev.jangada.files.Directories;
+import dev.jangada.files.PrivateFiles;
 import dev.jangada.hosts.inventory.KubesprayInventory;
 import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.problem.ExitCode;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BiFunction;
 
 /** A temporary, private copy of an inventory that is about to be written, so that it can be read back and verified first. */
@@ -27,7 +29,8 @@ final class StagedInventory {
      */
     static <T> T read(Map<String, byte[]> files, AnsibleVault vault, BiFunction<KubesprayInventory, Path, T> reader) {
         try {
-            Path directory = Files.createTempDirectory("jangada-inventory");
+            Path directory = PrivateFiles.createDirectory(
+                    Path.of(System.getProperty("java.io.tmpdir"), "jangada-inventory-" + UUID.randomUUID()));
             try {
                 for (Map.Entry<String, byte[]> file : files.entrySet()) {
                     if (file.getKey().equals(ClusterDirectory.INVENTORY)

@@ -173,14 +173,18 @@ class RulesTest {
     void anUpgradeKeepsTheIdentityStoreOfCilium() throws IOException {
         String variables = "kube_network_plugin: cilium";
         assertFindings(
-                ClusterCheck.of(cluster("new", "2.28.0", HOSTS, "all", variables), NOTHING, Optional.of(cluster("old", "2.27.1", HOSTS, "all", variables))),
+                ClusterCheck.of(
+                        cluster("new", "2.28.0", HOSTS, "all", variables),
+                        NOTHING,
+                        Optional.of(cluster("old", "2.27.1", HOSTS, "all", variables))),
                 "error changed-value:cilium_identity_allocation_mode");
     }
 
     @Test
     void theOldNameOfTheSshAddressTakesPrecedence() throws IOException {
         String hosts = "cp1 ansible_host=10.0.0.11\nw1 ansible_host=10.0.0.12 ansible_ssh_host=10.0.0.11\n" + HOSTS;
-        assertFindings(ClusterCheck.ofTargets(cluster("new", "2.31.0", hosts, "all", "")), "error duplicate-address:w1 on w1");
+        assertFindings(
+                ClusterCheck.ofTargets(cluster("new", "2.31.0", hosts, "all", "")), "error duplicate-address:w1 on w1");
     }
 
     @Test

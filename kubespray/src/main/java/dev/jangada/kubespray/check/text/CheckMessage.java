@@ -1,8 +1,8 @@
-package dev.jangada.kubespray.check;
+package dev.jangada.kubespray.check.text;
 
 import dev.jangada.problem.Message;
 
-/** The texts around findings. */
+/** The labels and hints that accompany findings and unread files. */
 public enum CheckMessage implements Message {
     /** Label of the host of a finding: host. */
     AT_HOST,
