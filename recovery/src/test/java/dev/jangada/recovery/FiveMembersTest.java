@@ -12,13 +12,17 @@ import dev.jangada.lab.LabException;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.HostCluster;
+import dev.jangada.recovery.plan.Choices;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StaleMember;
 import dev.jangada.recovery.plan.StepType;
 import dev.jangada.recovery.step.RecoveryListener;
+import dev.jangada.recovery.step.RecoveryReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -61,9 +65,10 @@ class FiveMembersTest {
                 HostCluster.start(options -> options.masters(5).etcd(EtcdVersion.V3_4))) {
             cluster.etcd("node1").put(KEY, "kept".getBytes(UTF_8));
             twoJoinBesideALeftoverLearner(cluster);
-            failuresNameTheirCauseAndCanBeResumed(cluster);
+            failuresNameTheirCauseAndCanBeAborted(cluster);
+            oneJoinsBesideAGoneOne(cluster);
             assertThat(cluster.etcd("node1").memberList().path("members"))
-                    .hasSize(5)
+                    .hasSize(4)
                     .noneMatch(member -> member.path("isLearner").asBoolean());
             for (String host : List.of("node4", "node5")) {
                 assertThat(cluster.etcd(host).get(KEY))
@@ -80,7 +85,7 @@ class FiveMembersTest {
             LabRecovery.loseMember(cluster, "node5");
             var _ = cluster.host("node4").shell(USE_FLAGS);
             JournalFolder of = lab.newFolder();
-            RecoveryPlan plan = joiningPlan(lab, of);
+            RecoveryPlan plan = joiningPlan(lab, of, Choices.NONE);
             assertThat(plan.staleMembers()).containsExactly(new StaleMember(learner, List.of(LEARNER_URL)));
             var _ = lab.recovery(plan, of, RecoveryListener.NONE).run();
         }
@@ -109,11 +114,11 @@ class FiveMembersTest {
     }
 
     /** Plans again while the others elect a new leader. */
-    private static RecoveryPlan joiningPlan(LabRecovery lab, JournalFolder of) {
-        var plan = new AtomicReference<>(lab.plan(of));
+    private static RecoveryPlan joiningPlan(LabRecovery lab, JournalFolder of, Choices choices) {
+        var plan = new AtomicReference<>(lab.plan(of, choices));
         Wait.until(
                 Duration.ofMinutes(1),
-                () -> isJoining(plan.updateAndGet(last -> isJoining(last) ? last : lab.plan(of))),
+                () -> isJoining(plan.updateAndGet(last -> isJoining(last) ? last : lab.plan(of, choices))),
                 () -> new IllegalStateException(plan.get().toString()));
         return plan.get();
     }
@@ -124,12 +129,12 @@ class FiveMembersTest {
                 && !plan.isOn(StepType.JOIN_MEMBER, "node1");
     }
 
-    private void failuresNameTheirCauseAndCanBeResumed(HostCluster cluster) {
+    private void failuresNameTheirCauseAndCanBeAborted(HostCluster cluster) {
         SystemdHost host = cluster.host("node5");
         LabRecovery.loseMember(cluster, "node5");
         try (var lab = new LabRecovery(cluster, folder)) {
             JournalFolder first = lab.newFolder();
-            RecoveryPlan aborted = joiningPlan(lab, first);
+            RecoveryPlan aborted = joiningPlan(lab, first, Choices.NONE);
             var _ = host.shell(WRAP);
             host.write(
                     "/etc/before-etcd",
@@ -153,11 +158,17 @@ class FiveMembersTest {
             assertThat(cluster.etcd("node1").memberList().path("members"))
                     .as("no learner is left")
                     .hasSize(4);
+        }
+        var _ = host.shell("mv /usr/local/bin/etcd.real /usr/local/bin/etcd");
+    }
 
-            var _ = host.shell("mv /usr/local/bin/etcd.real /usr/local/bin/etcd");
-            JournalFolder second = lab.newFolder();
-            var _ = lab.recovery(joiningPlan(lab, second), second, RecoveryListener.NONE)
-                    .run();
+    private void oneJoinsBesideAGoneOne(HostCluster cluster) {
+        cluster.host("node3").cutPower();
+        try (var lab = new LabRecovery(cluster, folder)) {
+            JournalFolder of = lab.newFolder();
+            var gone = new Choices(Optional.empty(), Optional.empty(), Set.of("node3"), Optional.empty());
+            RecoveryReport report = lab.recovery(joiningPlan(lab, of, gone), of, RecoveryListener.NONE).run();
+            assertThat(report.toleratedFailures()).isEqualTo(1);
         }
     }
 }

@@ -107,6 +107,15 @@ class ReinstalledHostTest {
                     Optional.of(oldEtcd.context(oldEtcd.client("someone"))))) {
                 assertThat(events.put("/registry/events/default/after", new byte[1]))
                         .isPositive();
+
+                // The main etcd stays up while the one for events is lost.
+                var _ = host.shell("systemctl stop etcd-events; rm -r /var/lib/etcd-events/member/wal");
+                JournalFolder third = lab.newFolder();
+                RecoveryPlan onlyEvents = lab.plan(third);
+                assertThat(onlyEvents.obstacles()).isEmpty();
+                assertThat(onlyEvents.has(StepType.STOP_ETCD)).isFalse();
+                var _ = lab.recovery(onlyEvents, third, RecoveryListener.NONE).run();
+                assertThat(events.count("/registry/events/")).isZero();
             }
         }
     }

@@ -150,7 +150,7 @@ enum RecoverMessage implements Message {
     CHECK_FAILED,
     /** A check: its result. */
     CHECK_UNKNOWN,
-    /** After --gone: members, failures that they survive. */
+    /** After --gone: running members, failures that they survive. */
     REPORT_TOLERANCE,
     /** After --gone: host, command. */
     REPORT_REJOIN,

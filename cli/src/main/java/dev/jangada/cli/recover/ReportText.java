@@ -105,11 +105,11 @@ record ReportText(
         if (gone.isEmpty()) {
             return List.of();
         }
-        int members = report.plan().members().size();
-        var lines = new ArrayList<>(List.of(text(RecoverMessage.REPORT_TOLERANCE, members, (members - 1) / 2)));
+        var lines = new ArrayList<>(List.of(text(RecoverMessage.REPORT_TOLERANCE, report.plan().members().size(), report.toleratedFailures())));
         for (Host host : gone) {
             lines.add("");
-            if (host.roles().contains(HostRole.ETCD)) {
+            // A host that is only switched off keeps its member during "rejoin", and catches up by itself.
+            if (host.roles().contains(HostRole.ETCD) && report.listedMembers() == report.plan().members().size()) {
                 lines.add("* "
                         + text(
                                 RecoverMessage.REPORT_REJOIN,

@@ -10,6 +10,7 @@ public final class Evidence {
 
     private @Nullable EqualData data;
     private @Nullable Renewal renewal;
+    private int listedMembers;
     private List<Check> checks = List.of();
 
     /** Adds the comparison of all members. */
@@ -20,6 +21,16 @@ public final class Evidence {
     /** Adds the renewed leases. */
     public synchronized void add(Renewal found) {
         renewal = found;
+    }
+
+    /** Sets the number of entries in etcd's member list. */
+    public synchronized void setListedMembers(int count) {
+        listedMembers = count;
+    }
+
+    /** The number of entries in etcd's member list, whether they run or not. */
+    public synchronized int listedMembers() {
+        return listedMembers;
     }
 
     /** Adds the checks of the cluster. */

@@ -19,9 +19,10 @@ record CompareData(Workplace work) implements Step {
     @Override
     public void run() {
         work.evidence().add(work.awaitEqualData(work.plan().members()));
-        if (work.plan().isNewCluster()) {
-            PlannedMember first = work.plan().members().getFirst();
-            try (MemberConnection member = work.connect(first)) {
+        PlannedMember first = work.plan().members().getFirst();
+        try (MemberConnection member = work.connect(first)) {
+            work.evidence().setListedMembers(member.client().members().size());
+            if (work.plan().isNewCluster()) {
                 new Leases(member).deleteOfControllers(work.data(first).start().revision());
             }
         }

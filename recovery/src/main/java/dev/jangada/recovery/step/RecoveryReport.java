@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param steps how long each kind of step took, by its code
  * @param start how the new cluster began; empty if the old one went on
  * @param data the comparison of all members
+ * @param listedMembers the number of entries in the member list, including members that are down
  * @param renewal the renewed leases
  * @param oldData the directories with old data, by their host
  * @param checks what users of the cluster see
@@ -31,6 +32,7 @@ public record RecoveryReport(
         Map<String, Duration> steps,
         Optional<DataStart> start,
         EqualData data,
+        int listedMembers,
         Renewal renewal,
         Map<String, List<String>> oldData,
         List<Check> checks,
@@ -49,10 +51,16 @@ public record RecoveryReport(
                                 work.data(plan.members().getFirst().host()).start())
                         : Optional.empty(),
                 work.evidence().data().orElseThrow(),
+                work.evidence().listedMembers(),
                 work.evidence().renewal().orElse(new Renewal(List.of(), List.of())),
                 work.leftovers(),
                 work.evidence().checks(),
                 work.deleteCopies(false));
+    }
+
+    /** How many of the running members can fail before etcd loses its quorum. */
+    public int toleratedFailures() {
+        return Math.max(0, plan.members().size() - (listedMembers / 2 + 1));
     }
 
     /** Whether a check has found something that does not work. */
@@ -63,9 +71,8 @@ public record RecoveryReport(
     /** Whether the old data of a host may be deleted: the cluster is known to have all of it, and no check speaks against that. */
     public boolean isSuperseded(String host) {
         boolean isRecovered = plan.source().isEmpty() && plan.survivor().equals(Optional.of(host));
-        return (isRecovered || plan.supersededHosts().contains(host))
-                && !hasFailedChecks()
-                && checks.stream().allMatch(check -> check.subject() != Check.Subject.DATA || check.isOk());
+        boolean isServed = checks.stream().allMatch(check -> check.subject() != Check.Subject.DATA || check.isOk());
+        return !hasFailedChecks() && (isRecovered || (isServed && plan.supersededHosts().contains(host)));
     }
 
     /** All steps together. */

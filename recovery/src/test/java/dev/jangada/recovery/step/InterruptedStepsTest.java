@@ -79,7 +79,7 @@ class InterruptedStepsTest {
         return new RecoveryPlan(
                 of.id(),
                 RecoveryCase.QUORUM_LOST,
-                Optional.empty(),
+                Optional.of(hosts.getFirst()),
                 Optional.empty(),
                 "token",
                 0,
@@ -254,6 +254,29 @@ class InterruptedStepsTest {
         expectAsBefore("a");
     }
 
+    @Test
+    void damagedDataIsNamedByItsHostAndCanBeAborted() throws IOException {
+        JournalFolder of = new Recoveries(folder.resolve("one")).create();
+        RecoveryPlan plan = plan(of, "a", "b");
+        fake("a").write("/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal", "log");
+        assertThatThrownBy(() -> recovery(plan, of, StepType.UNLOCK).run())
+                .hasMessageStartingWith("The etcd data on a is damaged")
+                .matches(failure -> Recovery.needsOtherData((Problem) failure));
+        recovery(plan, of, StepType.UNLOCK).abort();
+        expectAsBefore("a");
+    }
+
+    @Test
+    void anAbortKeepsTheCopyOfAHostThatIsGone() throws IOException {
+        JournalFolder of = begin("one");
+        Path copy = Files.createDirectory(of.path().resolve("data/member"));
+        RecoveryPlan plan = plan(of, "a", "b");
+        runUntil(StepType.REPLACE_DATA, plan, of);
+        assertThat(recovery(plan.without(List.of("a")), of, StepType.UNLOCK).abort().localCopy()).hasValue(of.path().resolve("data"));
+        assertThat(copy).exists();
+        assertThat(of.path().resolve("new")).doesNotExist();
+    }
+
     /** A new disk has no directory for the data. */
     @Test
     void theDataBelongsToTheUserOfTheService() throws IOException {
@@ -284,6 +307,7 @@ class InterruptedStepsTest {
                         "ExecStart=/usr/bin/etcd --name a ",
                         " --initial-cluster a=https://a:2380,b=https://b:2380 --initial-cluster-token=x ",
                         " --initial-cluster-state=existing $MORE\n");
+        assertThat(host.path("/var/lib/jangada/recovery/1/first-start.env")).content().isBlank();
     }
 
     /** Only a restart lets kubelet of a worker read them. */
