@@ -32,15 +32,22 @@ class ReplacedNodeTest {
 
     @Test
     void theFirstControlPlaneNodeIsReplaced() throws IOException {
-        try (HostCluster cluster = HostCluster.start(options -> options.masters(3).layout(Layout.KUBEADM))) {
+        try (HostCluster cluster =
+                HostCluster.start(options -> options.masters(3).layout(Layout.KUBEADM))) {
             SystemdHost first = cluster.host("node1");
             SystemdHost second = cluster.host("node2");
-            Path boundToFirst = Files.writeString(folder.resolve("admin.conf"),
-                    Files.readString(cluster.kubeconfig()).replaceAll("https://[0-9.]+:", "https://" + first.address() + ":"));
+            Path boundToFirst = Files.writeString(
+                    folder.resolve("admin.conf"),
+                    Files.readString(cluster.kubeconfig())
+                            .replaceAll("https://[0-9.]+:", "https://" + first.address() + ":"));
             // It comes back as a new machine, on which nothing starts.
             var _ = first.shell("systemctl disable kubelet; sync");
             first.cutPower();
-            Wait.until(Duration.ofMinutes(2), () -> second.run("sh", "-c", KUBECTL + "--request-timeout=5s get nodes").exit() == 0,
+            Wait.until(
+                    Duration.ofMinutes(2),
+                    () -> second.run("sh", "-c", KUBECTL + "--request-timeout=5s get nodes")
+                                    .exit()
+                            == 0,
                     () -> new IllegalStateException("the endpoint does not move to another node"));
 
             CliResult removed = recover(cluster, "run", "--gone", "node1", "--kubeconfig", boundToFirst.toString());
@@ -50,21 +57,35 @@ class ReplacedNodeTest {
                     .containsPattern("does not reach this cluster.*/recoveries/[0-9-]+/admin.conf");
             System.out.println(removed.out() + removed.err());
             var _ = second.shell(KUBECTL + "delete node node1");
-            String key = second.shell("kubeadm init phase upload-certs --upload-certs | tail -n 1").strip();
-            String join = second.shell("kubeadm token create --print-join-command").strip();
+            String key = second.shell("kubeadm init phase upload-certs --upload-certs | tail -n 1")
+                    .strip();
+            String join =
+                    second.shell("kubeadm token create --print-join-command").strip();
 
             first.boot();
-            var _ = first.shell("rm -rf /etc/kubernetes/* /var/lib/etcd /var/lib/kubelet/*; mkdir /etc/kubernetes/manifests; systemctl start containerd");
-            var _ = first.shell(join + " --control-plane --certificate-key " + key + " --apiserver-advertise-address " + first.address()
-                    + " --ignore-preflight-errors=SystemVerification,FileExisting-iptables 2>&1");
-            assertThat(cluster.etcd("node2").memberList().path("members")).hasSize(3).noneMatch(member -> member.path("isLearner").asBoolean());
+            var _ = first.shell(
+                    "rm -rf /etc/kubernetes/* /var/lib/etcd /var/lib/kubelet/*; mkdir /etc/kubernetes/manifests; systemctl start containerd");
+            var _ = first.shell(join + " --control-plane --certificate-key " + key + " --apiserver-advertise-address "
+                    + first.address() + " --ignore-preflight-errors=SystemVerification,FileExisting-iptables 2>&1");
+            assertThat(cluster.etcd("node2").memberList().path("members"))
+                    .hasSize(3)
+                    .noneMatch(member -> member.path("isLearner").asBoolean());
             assertThat(second.shell(KUBECTL + "get nodes")).contains("node1");
         }
     }
 
     private CliResult recover(HostCluster cluster, String... arguments) {
-        return CliResult.withEnvironment(Map.of("XDG_STATE_HOME", folder.toString()), false,
-                Stream.of(List.of("recover"), List.of(arguments), List.of("--yes", "--inventory", cluster.inventory().toString()))
-                        .flatMap(List::stream).toArray(String[]::new));
+        return CliResult.withEnvironment(
+                Map.of("XDG_STATE_HOME", folder.toString()),
+                false,
+                Stream.of(
+                                List.of("recover"),
+                                List.of(arguments),
+                                List.of(
+                                        "--yes",
+                                        "--inventory",
+                                        cluster.inventory().toString()))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new));
     }
 }

@@ -145,7 +145,8 @@ public final class FakeHost implements ConnectedHost {
 
     @Override
     public CommandResult run(Command command, OutputStream output) {
-        if (command.program().equals("bash")) {
+        // The survey's port probe would connect to ports of this machine.
+        if (command.program().equals("bash") || command.words().contains("probe")) {
             return new CommandResult(isReaching ? 0 : 1, new byte[0], "");
         }
         // Java itself would search the program elsewhere.

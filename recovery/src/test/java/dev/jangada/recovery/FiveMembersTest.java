@@ -167,7 +167,8 @@ class FiveMembersTest {
         try (var lab = new LabRecovery(cluster, folder)) {
             JournalFolder of = lab.newFolder();
             var gone = new Choices(Optional.empty(), Optional.empty(), Set.of("node3"), Optional.empty());
-            RecoveryReport report = lab.recovery(joiningPlan(lab, of, gone), of, RecoveryListener.NONE).run();
+            RecoveryReport report = lab.recovery(joiningPlan(lab, of, gone), of, RecoveryListener.NONE)
+                    .run();
             assertThat(report.toleratedFailures()).isEqualTo(1);
         }
     }

@@ -6,7 +6,7 @@ import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.recovery.RecoveryHosts;
 import dev.jangada.recovery.plan.RecoveryPlan;
-import dev.jangada.recovery.step.ClusterIdentity;
+import dev.jangada.recovery.step.PlanOwnership;
 import dev.jangada.recovery.step.Recoveries;
 import java.util.List;
 
@@ -33,7 +33,7 @@ final class NewRecovery {
                 if (!plan.isExecutable()) {
                     return (plan.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED).code();
                 }
-                RecoveryPlan bound = new ClusterIdentity(
+                RecoveryPlan bound = new PlanOwnership(
                                 cluster.hosts(),
                                 jangada.globals().settings().cluster().name())
                         .bind(plan);

@@ -105,11 +105,13 @@ record ReportText(
         if (gone.isEmpty()) {
             return List.of();
         }
-        var lines = new ArrayList<>(List.of(text(RecoverMessage.REPORT_TOLERANCE, report.plan().members().size(), report.toleratedFailures())));
+        var lines = new ArrayList<>(List.of(
+                text(RecoverMessage.REPORT_TOLERANCE, report.plan().members().size(), report.toleratedFailures())));
         for (Host host : gone) {
             lines.add("");
             // A host that is only switched off keeps its member during "rejoin", and catches up by itself.
-            if (host.roles().contains(HostRole.ETCD) && report.listedMembers() == report.plan().members().size()) {
+            if (host.roles().contains(HostRole.ETCD)
+                    && report.listedMembers() == report.plan().members().size()) {
                 lines.add("* "
                         + text(
                                 RecoverMessage.REPORT_REJOIN,

@@ -7,7 +7,7 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.RecoveryHosts;
-import dev.jangada.recovery.step.ClusterIdentity;
+import dev.jangada.recovery.step.PlanOwnership;
 import dev.jangada.recovery.step.Recoveries;
 import dev.jangada.recovery.step.RecoveryOnHosts;
 import dev.jangada.sources.access.HostFinder;
@@ -73,7 +73,7 @@ public final class RecoveryFinder {
     private Optional<JournalFolder> newestLocal() {
         Optional<String> name = finder.user().settings().get().cluster().name();
         Optional<ClusterHosts> cluster = readableHosts();
-        return own.newest((_, plan) -> ClusterIdentity.matchesSettings(plan, name, cluster));
+        return own.newest((_, plan) -> PlanOwnership.matchesSettings(plan, name, cluster));
     }
 
     private Optional<ClusterHosts> readableHosts() {

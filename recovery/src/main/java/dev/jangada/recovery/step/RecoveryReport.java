@@ -72,7 +72,8 @@ public record RecoveryReport(
     public boolean isSuperseded(String host) {
         boolean isRecovered = plan.source().isEmpty() && plan.survivor().equals(Optional.of(host));
         boolean isServed = checks.stream().allMatch(check -> check.subject() != Check.Subject.DATA || check.isOk());
-        return !hasFailedChecks() && (isRecovered || (isServed && plan.supersededHosts().contains(host)));
+        return !hasFailedChecks()
+                && (isRecovered || (isServed && plan.supersededHosts().contains(host)));
     }
 
     /** All steps together. */

@@ -25,9 +25,9 @@ public record UnfinishedRecovery(RecoveryPlan plan, Optional<String> holder) {
      * @throws Problem if there is only one of another cluster
      */
     public static Optional<UnfinishedRecovery> find(Recoveries local, RecoveryHosts hosts, Optional<String> name) {
-        var identity = new ClusterIdentity(hosts, name);
+        var ownership = new PlanOwnership(hosts, name);
         Optional<RecoveryPlan> own = local.newest(
-                        (folder, plan) -> mismatch(identity, folder, plan).isEmpty())
+                        (folder, plan) -> mismatch(ownership, folder, plan).isEmpty())
                 .filter(UnfinishedRecovery::isUnfinished)
                 .map(Recoveries::plan);
         // Of two recoveries that began at the same time, each holds some hosts.
@@ -42,14 +42,14 @@ public record UnfinishedRecovery(RecoveryPlan plan, Optional<String> holder) {
             RecoveryPlan plan = own.filter(
                             mine -> mine.id().equals(active.get().plan().id()))
                     .orElse(active.get().plan());
-            identity.mismatch(plan, true).ifPresent(UnfinishedRecovery::refuse);
+            ownership.mismatch(plan, true).ifPresent(UnfinishedRecovery::refuse);
             return Optional.of(
                     new UnfinishedRecovery(plan, Optional.of(active.get().who())));
         }
         if (own.isEmpty()) {
             local.newest((_, _) -> true)
                     .filter(UnfinishedRecovery::isUnfinished)
-                    .flatMap(folder -> mismatch(identity, folder, Recoveries.plan(folder)))
+                    .flatMap(folder -> mismatch(ownership, folder, Recoveries.plan(folder)))
                     .ifPresent(UnfinishedRecovery::refuse);
         }
         return own.map(plan -> new UnfinishedRecovery(plan, Optional.empty()));
@@ -60,8 +60,8 @@ public record UnfinishedRecovery(RecoveryPlan plan, Optional<String> holder) {
     }
 
     private static Optional<LocalizedMessage> mismatch(
-            ClusterIdentity identity, JournalFolder folder, RecoveryPlan plan) {
-        return identity.mismatch(plan, RecoveryState.hasLocked(folder));
+            PlanOwnership ownership, JournalFolder folder, RecoveryPlan plan) {
+        return ownership.mismatch(plan, RecoveryState.hasLocked(folder));
     }
 
     private static void refuse(LocalizedMessage reason) {

@@ -21,7 +21,8 @@ class CertificateDirectoriesTest {
                 "/etc/etcd.env", "ETCD_TRUSTED_CA_FILE=/opt/etcd/ssl/ca.pem\n",
                 "/opt/etcd/ssl/ca.pem", ca.certificatePem(),
                 "/opt/etcd/ssl/ca-key.pem", ca.keyPem()));
-        assertThat(ClusterPki.read(Map.of("node1", saved), Optional.empty(), Instant.now()).files())
+        assertThat(ClusterPki.read(Map.of("node1", saved), Optional.empty(), Instant.now())
+                        .files())
                 .containsOnlyKeys("/opt/etcd/ssl/ca.pem", "/opt/etcd/ssl/ca-key.pem");
     }
 

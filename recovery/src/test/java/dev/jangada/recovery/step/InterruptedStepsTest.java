@@ -272,7 +272,10 @@ class InterruptedStepsTest {
         Path copy = Files.createDirectory(of.path().resolve("data/member"));
         RecoveryPlan plan = plan(of, "a", "b");
         runUntil(StepType.REPLACE_DATA, plan, of);
-        assertThat(recovery(plan.without(List.of("a")), of, StepType.UNLOCK).abort().localCopy()).hasValue(of.path().resolve("data"));
+        assertThat(recovery(plan.without(List.of("a")), of, StepType.UNLOCK)
+                        .abort()
+                        .localCopy())
+                .hasValue(of.path().resolve("data"));
         assertThat(copy).exists();
         assertThat(of.path().resolve("new")).doesNotExist();
     }
@@ -307,7 +310,9 @@ class InterruptedStepsTest {
                         "ExecStart=/usr/bin/etcd --name a ",
                         " --initial-cluster a=https://a:2380,b=https://b:2380 --initial-cluster-token=x ",
                         " --initial-cluster-state=existing $MORE\n");
-        assertThat(host.path("/var/lib/jangada/recovery/1/first-start.env")).content().isBlank();
+        assertThat(host.path("/var/lib/jangada/recovery/1/first-start.env"))
+                .content()
+                .isBlank();
     }
 
     /** Only a restart lets kubelet of a worker read them. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters with the same host names share the state folder of a workstation. */
-class ClusterIdentityTest {
+class PlanOwnershipTest {
 
     private static final Optional<String> UNNAMED = Optional.empty();
 
@@ -92,7 +92,7 @@ class ClusterIdentityTest {
     @ParameterizedTest
     @CsvSource({"2,192.0.2.2", "1,192.0.2.2", "2,192.0.2.1"})
     void anotherMachineIsRefusedEvenIfItIsACloneOrHasTheSameAddress(String machineId, String address) {
-        RecoveryPlan plan = save(new ClusterIdentity(staging(), UNNAMED)::bind);
+        RecoveryPlan plan = save(new PlanOwnership(staging(), UNNAMED)::bind);
         assertThatThrownBy(() -> find(cluster("production", machineId, address), UNNAMED))
                 .hasMessageContaining("another machine named node1");
         assertThat(find(staging(), UNNAMED)).hasValue(plan);
@@ -100,27 +100,27 @@ class ClusterIdentityTest {
 
     @Test
     void anotherClusterNameIsRefusedAndNotShown() {
-        RecoveryPlan plan = save(new ClusterIdentity(staging(), Optional.of("staging"))::bind);
+        RecoveryPlan plan = save(new PlanOwnership(staging(), Optional.of("staging"))::bind);
         assertThatThrownBy(() -> find(staging(), Optional.of("production")))
                 .hasMessageContaining("belongs to the cluster \"staging\"");
-        assertThat(ClusterIdentity.matchesSettings(plan, Optional.of("production"), Optional.empty()))
+        assertThat(PlanOwnership.matchesSettings(plan, Optional.of("production"), Optional.empty()))
                 .isFalse();
-        assertThat(ClusterIdentity.matchesSettings(plan, Optional.of("staging"), Optional.empty()))
+        assertThat(PlanOwnership.matchesSettings(plan, Optional.of("staging"), Optional.empty()))
                 .isTrue();
     }
 
     @Test
     void eachClusterFindsItsOwnRecovery() {
         RecoveryHosts production = cluster("production", "2", "192.0.2.2");
-        RecoveryPlan older = save(new ClusterIdentity(staging(), UNNAMED)::bind);
-        RecoveryPlan newer = save(new ClusterIdentity(production, UNNAMED)::bind);
+        RecoveryPlan older = save(new PlanOwnership(staging(), UNNAMED)::bind);
+        RecoveryPlan newer = save(new PlanOwnership(production, UNNAMED)::bind);
         assertThat(find(staging(), UNNAMED)).hasValue(older);
         assertThat(find(production, UNNAMED)).hasValue(newer);
     }
 
     @Test
     void aLockedHostIsRecognizedUnderAnotherAddress() {
-        RecoveryPlan plan = save(new ClusterIdentity(staging(), UNNAMED)::bind);
+        RecoveryPlan plan = save(new PlanOwnership(staging(), UNNAMED)::bind);
         lock(staging(), plan);
         assertThat(find(cluster("staging", "1", "staging.example"), UNNAMED)).hasValue(plan);
     }

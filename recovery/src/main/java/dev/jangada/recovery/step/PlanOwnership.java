@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <p>No single sign is enough: clones of a VM template share machine ID and host keys, separate networks share addresses, and another workstation
  * may use other addresses. So a host must match two of three: its identity, its SSH address, and the copy of the plan that the lock left on it.
  */
-public final class ClusterIdentity {
+public final class PlanOwnership {
 
     private static final int PARALLEL = 32;
     private static final String MACHINE_PREFIX = "machine ";
@@ -39,7 +39,7 @@ public final class ClusterIdentity {
      *
      * @param name the name of the cluster in the settings
      */
-    public ClusterIdentity(RecoveryHosts hosts, Optional<String> name) {
+    public PlanOwnership(RecoveryHosts hosts, Optional<String> name) {
         this.hosts = hosts;
         this.name = name;
     }
@@ -153,7 +153,7 @@ public final class ClusterIdentity {
                 .filter(host -> hostNames(plan).anyMatch(host.name()::equals))
                 .filter(host -> hosts.problem(host.name()).isEmpty())
                 .toList();
-        Command script = HostScript.of(ClusterIdentity.class, "identity.sh").within(Command.USUAL_LIMIT);
+        Command script = HostScript.of(PlanOwnership.class, "identity.sh").within(Command.USUAL_LIMIT);
         Workers.forEach(reachable, PARALLEL, host -> {
             if (!answers.containsKey(host.name())) {
                 answers.put(
