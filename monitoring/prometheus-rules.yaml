@@ -55,6 +55,16 @@ groups:
           description: >-
             Nothing can be restored from it, and the next backup will fail. See why with "jangada repository info".
 
+      - alert: JangadaOtherCluster
+        expr: max by (cluster) (jangada_status_findings{code=~"cluster-changed|cluster-not-in-backups|etcd-two-clusters|etcd-few-members"}) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }} may have been replaced by an empty or another cluster'
+          description: >-
+            Do not delete any data of etcd. See what has changed, and the last backup from before, with "jangada status".
+
       - alert: JangadaCertificateExpires
         expr: min by (cluster, certificate) (jangada_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         for: 1h

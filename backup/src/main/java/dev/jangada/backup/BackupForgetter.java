@@ -3,6 +3,7 @@ package dev.jangada.backup;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -13,6 +14,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,11 +78,30 @@ public final class BackupForgetter {
                 .toList();
         TrustedTime time = TrustedTime.of(clock, backups, repository.snapshots().savedAt());
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
+        Map<Id, String> uids = unconfirmedUids(time.correctlyDated(backups));
         return new Retention(
-                backups.stream().map(backup -> evidence.candidate(backup, time)).toList(),
+                backups.stream()
+                        .map(backup -> evidence.candidate(backup, time).withUid(uids.getOrDefault(backup.id(), "")))
+                        .toList(),
                 evidence.references(backups),
                 Retention.DEFAULT_EVIDENCE_KEPT,
                 corrected ? time.now() : clock);
+    }
+
+    /** The backups that were not taken from the confirmed cluster of their name, with their UIDs, while the newest is one of them. */
+    private Map<Id, String> unconfirmedUids(List<Backup> backups) {
+        var uids = new HashMap<Id, String>();
+        for (List<Backup> named :
+                backups.stream().collect(Collectors.groupingBy(Backup::cluster)).values()) {
+            var history = new ClusterHistory(named, new Backups(repository)::manifest);
+            if (history.change().isPresent()) {
+                List<Backup> since = history.sinceConfirmed();
+                since.stream()
+                        .filter(backup -> !history.uid(backup).equals(history.uid(since.getLast())))
+                        .forEach(backup -> uids.put(backup.id(), history.uid(backup)));
+            }
+        }
+        return uids;
     }
 
     /**

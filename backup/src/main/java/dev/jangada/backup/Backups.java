@@ -9,6 +9,9 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.BackupManifestJson;
+import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.format.ClusterHistory;
+import dev.jangada.backup.format.EncryptedValues;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
@@ -21,6 +24,7 @@ import dev.jangada.backup.verify.Verifier;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.storage.EtcdSource;
+import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -76,20 +80,29 @@ public final class Backups {
      * @throws java.util.concurrent.CancellationException if the thread is interrupted; no backup is stored then
      */
     public CreatedBackup create(BackupRequest order) {
-        List<Backup> before = list(Optional.of(order.cluster()));
-        Optional<BackupCreator.Previous> previous =
-                before.isEmpty() ? Optional.empty() : Optional.of(previous(before.getLast()));
-        return new BackupCreator(repository, order, previous).run();
+        return create(order, false);
     }
 
-    private BackupCreator.Previous previous(Backup backup) {
-        try {
-            return new BackupCreator.Previous(
-                    backup.id(), backup.time(), manifest(backup).clusterUid());
-        } catch (Problem unreadable) {
-            // The new backup does not depend on the previous one.
-            return new BackupCreator.Previous(backup.id(), backup.time(), Optional.empty());
-        }
+    /**
+     * Makes a backup, as {@link #create(BackupRequest)}.
+     *
+     * @param isNewCluster whether the user confirms that this cluster takes the place of the one in earlier backups of the same name
+     */
+    public CreatedBackup create(BackupRequest order, boolean isNewCluster) {
+        List<Backup> before = list(Optional.of(order.cluster()));
+        var earlier =
+                new BackupCreator.Earlier(before.reversed().stream().findFirst(), clusterHistory(before), isNewCluster);
+        return new BackupCreator(repository, order, earlier).run();
+    }
+
+    /** Which clusters the backups of one name were taken from. */
+    public ClusterHistory clusterHistory(List<Backup> backups) {
+        return new ClusterHistory(time(backups).correctlyDated(backups), this::manifest);
+    }
+
+    /** Whether a backup was taken from an empty or another cluster than those before it, without the user having confirmed that. */
+    public Optional<ClusterChange> clusterChange(Backup backup) {
+        return clusterHistory(list(Optional.of(backup.cluster()))).changeAt(backup);
     }
 
     /**
@@ -139,7 +152,14 @@ public final class Backups {
         if (text.equals(LATEST)) {
             List<Problem> damaged = Collections.synchronizedList(new ArrayList<>());
             List<Backup> backups = list(cluster, (id, problem) -> damaged.add(problem));
-            return new LatestBackup(repository.location(), cluster, backups, damaged, time(backups)).find(warn);
+            Backup latest =
+                    new LatestBackup(repository.location(), cluster, backups, damaged, time(backups)).find(warn);
+            clusterHistory(backups.stream()
+                            .filter(backup -> backup.cluster().equals(latest.cluster()))
+                            .toList())
+                    .changeAt(latest)
+                    .ifPresent(change -> warn.accept(change.problem()));
+            return latest;
         }
         List<Backup> found = list(Optional.empty()).stream()
                 .filter(backup -> !text.isEmpty() && backup.id().toString().startsWith(text))
@@ -195,12 +215,29 @@ public final class Backups {
      *     full
      */
     public EtcdSource openEtcd(Backup backup, OptionalLong revision, EtcdReadOptions reading) {
+        EncryptionConfiguration keys =
+                reading.encryption().equals(EncryptionConfiguration.NONE) ? keysIn(backup) : reading.encryption();
         WorkingSnapshot snapshot = BackupEtcdSnapshot.of(repository, backup).extract(reading.workFolder());
         // As a user writes it: without its revision it would be the objects in the backup, which are another source.
         String name = backup.sourceName() + (revision.isPresent() ? "@" + revision.getAsLong() : "");
         EtcdFileData data = snapshot.intoData(backup.time(), name);
         // Closes the data itself if it fails.
-        return EtcdSource.open(data, revision.orElseGet(data::currentRevision), reading.encryption(), reading.prefix());
+        return EtcdSource.open(data, revision.orElseGet(data::currentRevision), keys, reading.prefix());
+    }
+
+    /** The EncryptionConfiguration among the host files of a backup that decrypted values of its snapshot. */
+    private EncryptionConfiguration keysIn(Backup backup) {
+        try {
+            return manifest(backup)
+                    .encryptedValues()
+                    .filter(values -> values.decrypted() > 0)
+                    .flatMap(EncryptedValues::configuration)
+                    .map(file -> EncryptionConfiguration.of(file, bytes(repository.tree(backup.tree()), backup, file)))
+                    .orElse(EncryptionConfiguration.NONE);
+        } catch (Problem damaged) {
+            // The snapshot can be read without them, and names each value that needs a key.
+            return EncryptionConfiguration.NONE;
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.sources.access.HostFinder;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +37,12 @@ public final class BackupHosts implements AutoCloseable {
     /**
      * Finds the hosts, without connecting to them. There may be none.
      *
-     * @param withWorkers whether to include workers
+     * @param includeWorkers whether to include workers even if {@code selection.includeWorkers} of the settings does not
      * @throws Problem if the inventory that the caller passes cannot be read. One in the settings must not prevent a backup
      */
-    public static BackupHosts find(HostFinder finder, boolean withWorkers) {
+    public static BackupHosts find(HostFinder finder, boolean includeWorkers) {
+        boolean withWorkers =
+                includeWorkers || finder.user().settings().get().selection().includeWorkers();
         try {
             return new BackupHosts(finder, withWorkers, finder.find(), Optional.empty());
         } catch (Problem problem) {
@@ -52,6 +55,11 @@ public final class BackupHosts implements AutoCloseable {
                     Optional.empty(),
                     Optional.of(new Problem(problem, ExitCode.DONE, SourceMessage.WITHOUT_HOSTS, problem)));
         }
+    }
+
+    /** All hosts of the cluster; none if they are not known. */
+    List<Host> all() {
+        return cluster.map(ClusterHosts::hosts).orElse(List.of());
     }
 
     /** Why the hosts are not known, although they are configured. */

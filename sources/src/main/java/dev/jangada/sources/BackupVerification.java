@@ -7,6 +7,7 @@ import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.backup.verify.VerifyOptions;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Clock;
@@ -32,12 +33,24 @@ public record BackupVerification(Map<String, String> environment, String tool) {
     }
 
     /**
-     * Stores a result in the repository.
+     * Stores a result in the repository. A failure is only a warning, because it must not hide the verdict on the backup.
      *
-     * @return why the repository's lock could not be deleted, if it could not
-     * @throws Problem if it cannot be written there
+     * @return a warning if the result could not be stored, or the repository's lock could not be deleted
      */
     public Optional<Problem> storeEvidence(Repository repository, Verification verification) {
+        try {
+            return store(repository, verification);
+        } catch (Problem problem) {
+            return Optional.of(new Problem(problem, ExitCode.DONE, SourceMessage.EVIDENCE_NOT_KEPT, problem));
+        }
+    }
+
+    /** Whether a warning of {@link #storeEvidence} means that the result is not in the repository. */
+    public static boolean isNotRecorded(Problem warning) {
+        return warning.message() == SourceMessage.EVIDENCE_NOT_KEPT;
+    }
+
+    private Optional<Problem> store(Repository repository, Verification verification) {
         return new EvidenceStore(repository)
                 .add(Evidence.of(
                         Evidence.Kind.VERIFY,

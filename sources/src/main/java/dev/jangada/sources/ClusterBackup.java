@@ -30,6 +30,7 @@ public final class ClusterBackup implements AutoCloseable {
     private final Optional<LiveSource> api;
     private final Optional<EtcdClient> etcd;
     private final List<Problem> warnings;
+    private boolean isNewCluster;
 
     private ClusterBackup(
             ClusterAccess cluster,
@@ -76,7 +77,15 @@ public final class ClusterBackup implements AutoCloseable {
                     parts.contains(Part.ETCD) ? endpoints.or(() -> through(hosts, parts, warnings)) : Optional.empty();
             if (parts.contains(Part.API)) {
                 try {
-                    api = Optional.of(cluster.open(SourceName.LIVE, Optional.empty()));
+                    LiveSource live =
+                            cluster.openAny(hosts.map(BackupHosts::all).orElse(List.of()));
+                    api = Optional.of(live);
+                    live.replacedServer()
+                            .ifPresent(down -> warnings.add(new Problem(
+                                    ExitCode.DONE,
+                                    SourceMessage.OTHER_API_SERVER,
+                                    down,
+                                    live.provenance().server().orElse(""))));
                 } catch (Problem problem) {
                     if (etcd.isEmpty()) {
                         throw problem;
@@ -125,6 +134,11 @@ public final class ClusterBackup implements AutoCloseable {
         etcd.ifPresent(EtcdClient::bestMember);
     }
 
+    /** Confirms that the cluster was reinstalled on purpose, so that its backups take the place of earlier ones of the same name. */
+    public void confirmNewCluster() {
+        isNewCluster = true;
+    }
+
     /**
      * Creates a backup.
      *
@@ -150,7 +164,7 @@ public final class ClusterBackup implements AutoCloseable {
                 .withSelection(selection.selection(api.map(LiveSource::kinds)))
                 .asPart(!isRegular && selection.isPart())
                 .withProgress(progress);
-        return new Backups(repository).create(request);
+        return new Backups(repository).create(request, isNewCluster);
     }
 
     private EtcdSnapshotRequest order(EtcdClient client) {

@@ -18,5 +18,7 @@ public enum SourceMessage implements Message {
     WITHOUT_ETCD,
     WITHOUT_HOSTS,
     NOTHING_TO_READ,
-    SPOOL_FAILED
+    SPOOL_FAILED,
+    OTHER_API_SERVER,
+    EVIDENCE_NOT_KEPT
 }

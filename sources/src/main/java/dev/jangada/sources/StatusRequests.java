@@ -50,15 +50,16 @@ public record StatusRequests(ClusterAccess cluster, StatusRequest.NextCommand ne
      */
     public StatusRequest of(String name, Optional<BackupsReader> backups, HostFinder hosts, Duration limit) {
         ScheduleSettings schedule = user().settings().get().schedule();
+        Optional<HostsOpener> opener = hosts(hosts, StatusRequest.scaled(CONNECTING, limit));
         return new StatusRequest(
                 name,
-                Optional.of(this::connect),
+                Optional.of(() -> connect(known(opener), limit)),
                 new EtcdFinder(user(), EtcdOverrides.NONE).find(),
                 backups,
                 Optional.of(RunStatusFile.in(user().folders().state().resolve("jangada"), name)),
                 schedule.maxAge(),
                 schedule.verify().every().map(every -> schedule.maxAge().plus(every)),
-                hosts(hosts),
+                opener,
                 limit,
                 user().prompt()::asked,
                 next);
@@ -74,7 +75,7 @@ public record StatusRequests(ClusterAccess cluster, StatusRequest.NextCommand ne
         ScheduleSettings schedule = user().settings().get().schedule();
         return new StatusRequest(
                 name,
-                Optional.of(this::connect),
+                Optional.of(() -> connect(List.of(), limit)),
                 new EtcdFinder(user(), EtcdOverrides.NONE).find().map(etcd -> etcd.withoutHashComparison()),
                 Optional.empty(),
                 Optional.empty(),
@@ -105,7 +106,11 @@ public record StatusRequests(ClusterAccess cluster, StatusRequest.NextCommand ne
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.empty(),
-                Optional.of(() -> new Hosts(List.of(host), 0, false, () -> hosts.connector(found, CONNECTING))),
+                Optional.of(() -> new Hosts(
+                        List.of(host),
+                        0,
+                        false,
+                        () -> hosts.connector(found, StatusRequest.scaled(CONNECTING, limit)))),
                 limit,
                 user().prompt()::asked,
                 next);
@@ -139,21 +144,29 @@ public record StatusRequests(ClusterAccess cluster, StatusRequest.NextCommand ne
         return cluster.user();
     }
 
-    private StatusRequest.Api connect() {
+    private static List<Host> known(Optional<HostsOpener> hosts) {
+        try {
+            return hosts.map(opener -> opener.open().hosts()).orElse(List.of());
+        } catch (Problem reportedWithTheHosts) {
+            return List.of();
+        }
+    }
+
+    private StatusRequest.Api connect(List<Host> hosts, Duration limit) {
         try {
             var _ = cluster.contextName();
         } catch (Problem nowhere) {
             // As for a wrong option: no server was asked, so none is down.
             throw nowhere.with(ExitCode.USAGE);
         }
-        LiveSource live = cluster.open(PATIENCE);
-        return new StatusRequest.Api(live, live.clientCertificateEnds());
+        LiveSource live = cluster.openAny(hosts, StatusRequest.scaled(PATIENCE, limit));
+        return new StatusRequest.Api(live, live.clientCertificateEnds(), live.replacedServer());
     }
 
     /** The hosts to ask; empty if there are none. A mistake in an inventory that the settings name hides nothing else. */
-    private static Optional<HostsOpener> hosts(HostFinder finder) {
+    private static Optional<HostsOpener> hosts(HostFinder finder, Duration connecting) {
         try {
-            return finder.find().map(found -> () -> chosen(finder, found, found.hosts(), CONNECTING));
+            return finder.find().map(found -> () -> chosen(finder, found, found.hosts(), connecting));
         } catch (Problem problem) {
             if (finder.overrides().inventory().isPresent()) {
                 throw problem;

@@ -6,7 +6,10 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.BackupManifestJson;
+import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.hosts.EncryptionKeyTrial;
 import dev.jangada.backup.hosts.HostFilesCapture;
 import dev.jangada.backup.messages.BackupMessage;
@@ -37,23 +40,24 @@ public final class BackupCreator {
 
     private final Repository repository;
     private final BackupRequest order;
-    private final Optional<Previous> previous;
+    private final Earlier earlier;
     private final Instant started;
     private final long begin = System.nanoTime();
 
     /**
-     * The previous backup of a cluster of this name.
+     * The earlier backups of a cluster of this name.
      *
-     * @param time when it was made
-     * @param clusterUid the uid of the cluster that it was made of, if known
+     * @param last the newest of them
+     * @param history which clusters they were taken from
+     * @param isNewCluster whether the user confirms that the cluster has changed since
      */
-    public record Previous(Id id, Instant time, Optional<String> clusterUid) {}
+    public record Earlier(Optional<Backup> last, ClusterHistory history, boolean isNewCluster) {}
 
     /** Prepares a backup; {@link #run} makes it. */
-    public BackupCreator(Repository repository, BackupRequest order, Optional<Previous> previous) {
+    public BackupCreator(Repository repository, BackupRequest order, Earlier earlier) {
         this.repository = repository;
         this.order = order;
-        this.previous = previous;
+        this.earlier = earlier;
         this.started = order.clock().instant();
         for (String tag : order.tags()) {
             if (Backup.isOwn(tag) || tag.isBlank() || tag.contains(",")) {
@@ -74,7 +78,8 @@ public final class BackupCreator {
                 Background<HostFilesCapture> hosts = Background.start(() -> order.hosts()
                         .map(request -> HostFilesCapture.run(request, writer.root()))
                         .orElse(HostFilesCapture.NONE));
-                BackupInputs inputs = BackupInputs.open(order)) {
+                BackupInputs inputs =
+                        BackupInputs.open(order, () -> hosts.await().keys())) {
             made = write(writer, inputs, hosts);
         }
         return new CreatedBackup(
@@ -88,18 +93,6 @@ public final class BackupCreator {
     private record Made(BackupManifest manifest, WrittenSnapshot written) {}
 
     private Made write(SnapshotWriter writer, BackupInputs inputs, Background<HostFilesCapture> hosts) {
-        try (Background<Optional<EncryptionKeyTrial.Result>> keys = Background.start(() -> inputs.taken()
-                .map(taken -> EncryptionKeyTrial.run(
-                        taken.snapshot().mvcc(), hosts.await().keys())))) {
-            return write(writer, inputs, hosts, keys);
-        }
-    }
-
-    private Made write(
-            SnapshotWriter writer,
-            BackupInputs inputs,
-            Background<HostFilesCapture> hosts,
-            Background<Optional<EncryptionKeyTrial.Result>> keys) {
         Optional<EtcdSnapshotInfo> etcd = inputs.taken().map(taken -> etcd(writer.root(), taken));
         Instant asOf = etcd.map(EtcdSnapshotInfo::takenAt).orElse(started);
         List<BackedUpKind> kinds;
@@ -112,9 +105,8 @@ public final class BackupCreator {
             order.progress().readingHosts();
         }
         HostFilesCapture files = hosts.await();
-        Optional<EncryptionKeyTrial.Result> encryption = keys.await();
         order.progress().finishing();
-        BackupManifest manifest = manifest(inputs, asOf, etcd, kinds, capture, files, encryption);
+        BackupManifest manifest = manifest(inputs, asOf, etcd, kinds, capture, files);
         // The document of kinds gets a new time only when its content changes.
         writer.root().file(BackupLayout.KINDS, BackupLayout.file(Instant.EPOCH), BackupManifestJson.kinds(manifest));
         writer.root().file(BackupLayout.MANIFEST, BackupLayout.file(asOf), BackupManifestJson.manifest(manifest));
@@ -173,8 +165,8 @@ public final class BackupCreator {
             Optional<EtcdSnapshotInfo> etcd,
             List<BackedUpKind> kinds,
             ObjectCapture capture,
-            HostFilesCapture hosts,
-            Optional<EncryptionKeyTrial.Result> encryption) {
+            HostFilesCapture hosts) {
+        Optional<EncryptionKeyTrial.Result> encryption = inputs.encryption();
         var gaps = new ArrayList<Gap>(capture.gaps());
         inputs.gap().ifPresent(gaps::addFirst);
         var warnings = new ArrayList<Problem>(order.warnings());
@@ -183,11 +175,9 @@ public final class BackupCreator {
         warnings.addAll(hosts.warnings());
         encryption.flatMap(EncryptionKeyTrial.Result::warning).ifPresent(warnings::add);
         Optional<String> uid = inputs.clusterUid();
-        previous.flatMap(Previous::clusterUid)
-                .filter(before -> uid.isPresent() && !uid.get().equals(before))
-                .ifPresent(before -> warnings.add(new Problem(
-                        ExitCode.DONE, BackupMessage.OTHER_CLUSTER_BEFORE, order.cluster(), before, uid.orElse(""))));
-        previous.filter(last -> asOf.isBefore(last.time()))
+        clusterWarning(UidTag.uid(uid, etcd.isPresent() && gaps.isEmpty())).ifPresent(warnings::add);
+        earlier.last()
+                .filter(last -> asOf.isBefore(last.time()))
                 .ifPresent(last -> warnings.add(new Problem(
                         ExitCode.DONE,
                         BackupMessage.LAST_OF_THE_FUTURE,
@@ -221,14 +211,28 @@ public final class BackupCreator {
                 warnings);
     }
 
+    private Optional<Problem> clusterWarning(String uid) {
+        if (earlier.isNewCluster() && ClusterHistory.isCluster(uid)) {
+            return Optional.empty();
+        }
+        return earlier.isNewCluster()
+                ? Optional.of(new Problem(ExitCode.DONE, BackupMessage.NOT_A_NEW_CLUSTER))
+                : earlier.history().changeTo(uid).map(ClusterChange::problem);
+    }
+
     private Snapshot snapshot(Id tree, BackupManifest manifest) {
         var tags = new ArrayList<>(List.of(Backup.TAG, manifest.complete() ? Backup.COMPLETE : Backup.INCOMPLETE));
         tags.addAll(Backup.tags(order.selection(), order.isPart()));
+        String uid = UidTag.uid(manifest);
+        tags.add(new UidTag(
+                        uid,
+                        ClusterHistory.isCluster(uid) && clusterWarning(uid).isEmpty())
+                .text());
         order.tags().stream().filter(tag -> !tags.contains(tag)).forEach(tags::add);
         return new Snapshot(
                 manifest.asOf(),
                 tree,
-                previous.map(Previous::id),
+                earlier.last().map(Backup::id),
                 Backup.paths(
                         manifest.etcd().isPresent(),
                         manifest.hostFiles().hosts().stream().anyMatch(host -> host.files() > 0)),

@@ -2,15 +2,19 @@ package dev.jangada.backup.create;
 
 import dev.jangada.backup.etcd.WorkingSnapshot;
 import dev.jangada.backup.format.BackupLayout;
+import dev.jangada.backup.hosts.EncryptionKeyTrial;
+import dev.jangada.backup.hosts.KeyFile;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.etcd.client.SnapshotProgress;
 import dev.jangada.kube.model.Gap;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.storage.EtcdSource;
+import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The open sources of a backup: etcd's snapshot and the API.
@@ -19,19 +23,26 @@ import java.util.Optional;
  * @param etcd the objects in it
  * @param api the cluster's API
  * @param gap why there is no snapshot, if one was requested
+ * @param encryption how the keys on the hosts fit the encrypted values of the snapshot
  */
 record BackupInputs(
-        Optional<WorkingSnapshot.Taken> taken, Optional<EtcdSource> etcd, Optional<ObjectSource> api, Optional<Gap> gap)
+        Optional<WorkingSnapshot.Taken> taken,
+        Optional<EtcdSource> etcd,
+        Optional<ObjectSource> api,
+        Optional<Gap> gap,
+        Optional<EncryptionKeyTrial.Result> encryption)
         implements AutoCloseable {
 
     /**
      * Takes etcd's snapshot, if it is requested. If that fails, continues with the API alone, if there is one.
      *
+     * @param keys waits for the EncryptionConfigurations of the hosts; only called if the snapshot has encrypted values
      * @throws Problem if there is nothing to read, or etcd and API belong to different clusters
      */
-    static BackupInputs open(BackupRequest order) {
+    static BackupInputs open(BackupRequest order, Supplier<List<KeyFile>> keys) {
         if (order.etcd().isEmpty()) {
-            return new BackupInputs(Optional.empty(), Optional.empty(), order.api(), Optional.empty());
+            return new BackupInputs(
+                    Optional.empty(), Optional.empty(), order.api(), Optional.empty(), Optional.empty());
         }
         WorkingSnapshot.Taken taken;
         try {
@@ -41,14 +52,18 @@ record BackupInputs(
                 throw problem;
             }
             var gap = new Gap(BackupLayout.ETCD + "/" + BackupLayout.SNAPSHOT, problem);
-            return new BackupInputs(Optional.empty(), Optional.empty(), order.api(), Optional.of(gap));
+            return new BackupInputs(
+                    Optional.empty(), Optional.empty(), order.api(), Optional.of(gap), Optional.empty());
         }
         boolean opened = false;
         try {
-            EtcdSource etcd = source(order.etcd().get(), taken);
+            EncryptionKeyTrial.Result trial =
+                    EncryptionKeyTrial.run(taken.snapshot().mvcc(), keys);
+            EtcdSource etcd = source(order.etcd().get(), taken, trial.keys());
             order.api().ifPresent(api -> requireOneCluster(etcd, api));
             opened = true;
-            return new BackupInputs(Optional.of(taken), Optional.of(etcd), order.api(), Optional.empty());
+            return new BackupInputs(
+                    Optional.of(taken), Optional.of(etcd), order.api(), Optional.empty(), Optional.of(trial));
         } finally {
             if (!opened) {
                 taken.snapshot().close();
@@ -73,11 +88,13 @@ record BackupInputs(
                 etcd.client(), etcd.from(), order.workFolder(), order.clock(), received, progress::checking);
     }
 
-    private static EtcdSource source(EtcdSnapshotRequest order, WorkingSnapshot.Taken taken) {
+    private static EtcdSource source(
+            EtcdSnapshotRequest order, WorkingSnapshot.Taken taken, EncryptionConfiguration ofHosts) {
+        EncryptionConfiguration keys =
+                order.encryption().equals(EncryptionConfiguration.NONE) ? ofHosts : order.encryption();
         var record = taken.saved().record();
         String name = "etcd " + record.endpoint();
-        return EtcdSource.open(
-                taken.snapshot().data(record.takenAt(), name), record.revision(), order.encryption(), order.prefix());
+        return EtcdSource.open(taken.snapshot().data(record.takenAt(), name), record.revision(), keys, order.prefix());
     }
 
     private static void requireOneCluster(ObjectSource etcd, ObjectSource api) {

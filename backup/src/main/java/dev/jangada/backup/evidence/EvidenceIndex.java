@@ -102,7 +102,8 @@ public final class EvidenceIndex {
                 backup.complete(),
                 verified(backup),
                 backup.part(),
-                time.isMisdated(backup.id(), backup.time()));
+                time.isMisdated(backup.id(), backup.time()),
+                "");
     }
 
     /**

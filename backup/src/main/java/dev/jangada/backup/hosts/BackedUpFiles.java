@@ -109,6 +109,11 @@ public final class BackedUpFiles implements SavedFiles {
         return new Content(file.size(), () -> tree.read(directory + file.path()));
     }
 
+    /** Whether backups leave a path out on purpose. */
+    public boolean isLeftOut(String path) {
+        return HostPaths.isLeftOut(path);
+    }
+
     private Optional<Node> node(String path) {
         return tree.find(directory + path);
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,11 @@ public final class EncryptionKeyTrial {
     private static final int MOST_FAILURES = 1000;
 
     private final List<Configuration> configurations = new ArrayList<>();
+    private final Supplier<List<KeyFile>> files;
     private long count;
 
-    private EncryptionKeyTrial(List<KeyFile> files) {
-        files.forEach(file -> configurations.add(new Configuration(file)));
+    private EncryptionKeyTrial(Supplier<List<KeyFile>> files) {
+        this.files = files;
     }
 
     /**
@@ -34,16 +36,17 @@ public final class EncryptionKeyTrial {
      *
      * @param values for the manifest
      * @param warning what is wrong, and what to do
+     * @param keys the configuration that decrypts the most values
      */
-    public record Result(EncryptedValues values, Optional<Problem> warning) {}
+    public record Result(EncryptedValues values, Optional<Problem> warning, EncryptionConfiguration keys) {}
 
     /**
      * Tries the keys.
      *
      * @param snapshot etcd's snapshot
-     * @param files the EncryptionConfigurations in the backup
+     * @param files gives the EncryptionConfigurations in the backup; only called if there is an encrypted value
      */
-    public static Result run(Mvcc snapshot, List<KeyFile> files) {
+    public static Result run(Mvcc snapshot, Supplier<List<KeyFile>> files) {
         var trial = new EncryptionKeyTrial(files);
         snapshot.at(snapshot.currentRevision()).forEach(trial::add);
         return trial.result();
@@ -53,7 +56,9 @@ public final class EncryptionKeyTrial {
         if (EncryptionConfiguration.headLength(record.value(), 0, record.valueSize()) == 0) {
             return;
         }
-        count++;
+        if (count++ == 0) {
+            files.get().forEach(file -> configurations.add(new Configuration(file)));
+        }
         if (!configurations.isEmpty()) {
             byte[] key = record.keyBytes();
             byte[] value = record.valueBytes();
@@ -63,7 +68,7 @@ public final class EncryptionKeyTrial {
 
     private Result result() {
         if (count == 0) {
-            return new Result(EncryptedValues.NONE, Optional.empty());
+            return new Result(EncryptedValues.NONE, Optional.empty(), EncryptionConfiguration.NONE);
         }
         Optional<Configuration> best =
                 configurations.stream().max(Comparator.comparingLong(configuration -> configuration.decrypted));
@@ -73,7 +78,9 @@ public final class EncryptionKeyTrial {
                 best.map(configuration -> configuration.file.path()));
         if (best.isEmpty()) {
             return new Result(
-                    values, Optional.of(new Problem(ExitCode.DONE, BackupMessage.ENCRYPTED_WITHOUT_KEYS, count)));
+                    values,
+                    Optional.of(new Problem(ExitCode.DONE, BackupMessage.ENCRYPTED_WITHOUT_KEYS, count)),
+                    EncryptionConfiguration.NONE);
         }
         return new Result(
                 values,
@@ -83,7 +90,8 @@ public final class EncryptionKeyTrial {
                                 BackupMessage.KEYS_DO_NOT_FIT,
                                 count - values.decrypted(),
                                 count,
-                                failure)));
+                                failure)),
+                best.get().keys);
     }
 
     /** An EncryptionConfiguration and what it decrypts. */

@@ -9,6 +9,7 @@ import dev.jangada.hosts.HostFile;
 import dev.jangada.hosts.HostFiles;
 import dev.jangada.hosts.HostTree;
 import dev.jangada.hosts.HostsMessage;
+import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Gap;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,6 +44,8 @@ final class HostCapture {
 
     /** How long all of it may take. A healthy host needs a second. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    private static final Duration FACTS_TIMEOUT = Duration.ofMinutes(1);
 
     /** The settings of Kubespray's separate etcd for events. */
     private static final String EVENTS = "/etc/etcd-events.env";
@@ -84,9 +88,10 @@ final class HostCapture {
     Result run(Function<? super Host, ? extends ConnectedHost> connect) {
         try (ConnectedHost connected = connect.apply(host)) {
             HostFiles reading = TimedHost.of(connected.asRoot(), LIMIT).files();
-            HostTree tree = reading.trees(HostPaths.ALL);
+            List<String> wanted = wanted(connected);
+            HostTree tree = reading.trees(wanted);
             try (var writer = new HostTreeWriter(hosts.directory(host.name(), BackupLayout.directory()))) {
-                copy(reading, HostPaths.ALL, tree, writer);
+                copy(reading, wanted, tree, writer);
                 if (!keysPath.isEmpty() && !writer.has(keysPath)) {
                     List<String> elsewhere = List.of(keysPath);
                     copy(reading, elsewhere, reading.trees(elsewhere), writer);
@@ -108,10 +113,25 @@ final class HostCapture {
                 keys);
     }
 
+    private List<String> wanted(ConnectedHost connected) {
+        if (host.roles().equals(Set.of(HostRole.WORKER))) {
+            return HostPaths.ALL;
+        }
+        try {
+            return HostPaths.of(HostFacts.read(connected, FACTS_TIMEOUT));
+        } catch (Problem unknown) {
+            // Certificates in unusual places may be missing.
+            missing.add(new Gap(BackedUpHost.EVERYTHING, unknown));
+            return HostPaths.ALL;
+        }
+    }
+
     private void copy(HostFiles reading, List<String> wanted, HostTree tree, HostTreeWriter writer) {
         tree.refused().stream()
                 // A socket has no content, and belongs to a process.
                 .filter(refused -> refused.message() != HostsMessage.TREE_DEVICE)
+                .filter(refused ->
+                        !HostPaths.isLeftOut(String.valueOf(refused.arguments().getFirst())))
                 .limit(MOST_MISSING)
                 .forEach(refused -> missing.add(new Gap(
                         refused.message() == HostsMessage.TREE_UNREADABLE
@@ -121,6 +141,9 @@ final class HostCapture {
         var contents = new ArrayList<HostFile>();
         long sum = bytes;
         for (HostFile file : tree.files()) {
+            if (HostPaths.isLeftOut(file.path())) {
+                continue;
+            }
             if (file.type() != FileType.FILE) {
                 writer.add(file);
             } else if (HostPaths.SCRIPTS.contains(file.path()) && file.size() > LARGEST_SCRIPT) {

@@ -1,6 +1,12 @@
 package dev.jangada.backup.hosts;
 
+import dev.jangada.hosts.HostPath;
+import dev.jangada.hosts.facts.EtcdParameter;
+import dev.jangada.hosts.facts.HostFacts;
+import dev.jangada.hosts.facts.StaticPod;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +40,7 @@ final class HostPaths {
             "/etc/crictl.yaml",
             "/etc/cni",
             "/etc/calico",
+            "/etc/cilium",
             "/etc/nginx/nginx.conf",
             "/etc/haproxy",
             "/etc/keepalived");
@@ -88,5 +95,46 @@ final class HostPaths {
             .flatMap(paths -> paths)
             .toList();
 
+    /** The copy of etcd's data that {@code kubeadm upgrade} leaves behind, and the files that a restore or recovery has set aside. */
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("^/etc/kubernetes/tmp/kubeadm-backup-etcd-|/\\.before-restore-");
+
+    /** Directories that other software uses too. Only the files that the cluster uses are taken from them. */
+    private static final Pattern SHARED = Pattern.compile(
+            "/[^/]+|/(var|usr|home)/[^/]+|/usr/local/[^/]+|/etc/(ssl|pki)(/tls|/ca-trust/.*)?(/certs|/private)?");
+
     private HostPaths() {}
+
+    /** Whether a file below one of the paths is left out, without a warning. */
+    static boolean isLeftOut(String path) {
+        return LEFT_OUT.matcher(path).find();
+    }
+
+    /** {@link #ALL}, and the settings and certificates that etcd and the API server are configured to read from other places. */
+    static List<String> of(HostFacts facts) {
+        Stream<String> settings = Stream.concat(
+                facts.etcd().stream()
+                        .flatMap(etcd -> etcd.parameters().stream())
+                        .map(EtcdParameter::file),
+                facts.staticPods().pods().stream().map(StaticPod::manifest));
+        Stream<String> certificates = Stream.concat(
+                facts.etcd().stream().flatMap(etcd -> etcd.certificateFiles().stream()),
+                facts.staticPods().pod(StaticPod.API_SERVER).stream()
+                        .flatMap(pod -> pod.flags().entrySet().stream())
+                        .filter(flag -> flag.getKey().matches(".*(ca|cert|key)-?file|.*-client-(certificate|key)"))
+                        .map(Map.Entry::getValue));
+        Stream<String> elsewhere = Stream.concat(settings, certificates.map(file -> withNeighbors(file, facts)))
+                .filter(path -> path.startsWith("/") && !path.startsWith("/run/") && HostPath.isSafe(path))
+                .filter(path -> ALL.stream().noneMatch(known -> HostPath.isBelow(known, path)))
+                .distinct()
+                .sorted();
+        return Stream.concat(ALL.stream(), elsewhere).toList();
+    }
+
+    /** The directory of a certificate, because no setting names the key of the CA that is next to it. */
+    private static String withNeighbors(String file, HostFacts facts) {
+        String directory = file.substring(0, Math.max(0, file.lastIndexOf('/')));
+        boolean hasData = facts.etcd().stream().anyMatch(etcd -> HostPath.isBelow(directory, etcd.dataDirectory()));
+        return directory.isEmpty() || hasData || SHARED.matcher(directory).matches() ? file : directory;
+    }
 }

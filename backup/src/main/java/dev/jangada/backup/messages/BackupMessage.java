@@ -18,7 +18,6 @@ public enum BackupMessage implements Message {
     BACKUP_AMBIGUOUS,
     BAD_TAG,
     TWO_CLUSTERS,
-    OTHER_CLUSTER_BEFORE,
     LAST_OF_THE_FUTURE,
     FROM_API,
     NO_SUCH_NAMESPACE,
@@ -61,4 +60,6 @@ public enum BackupMessage implements Message {
     EXPORT_NO_FOLDER,
     EXPORT_FULL,
     EXPORT_FAILED,
+    CLUSTER_CHANGED,
+    NOT_A_NEW_CLUSTER
 }

@@ -65,7 +65,7 @@ public record Retention(
      */
     public RetentionPlan plan(RetentionPolicy policy, Set<String> made) {
         var kept = new HashMap<RetentionCandidate, List<KeepReason>>();
-        clusters().values().forEach(cluster -> keep(policy, cluster, kept));
+        clustersByUid().forEach(cluster -> keep(policy, cluster, kept));
         backups.stream()
                 .filter(backup -> made.contains(backup.id()))
                 .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.JUST_MADE)));
@@ -170,7 +170,7 @@ public record Retention(
      */
     public RetentionPlan remove(Set<String> ids, boolean evenTheLast) {
         var kept = new HashMap<RetentionCandidate, List<KeepReason>>();
-        for (List<RetentionCandidate> cluster : clusters().values()) {
+        for (List<RetentionCandidate> cluster : clustersByUid()) {
             if (!evenTheLast) {
                 safe(cluster).forEach((backup, reason) -> refuse(ids, backup, reason));
             }
@@ -195,6 +195,13 @@ public record Retention(
                 sentence,
                 backup.id().substring(0, Math.min(8, backup.id().length())),
                 backup.cluster());
+    }
+
+    private List<List<RetentionCandidate>> clustersByUid() {
+        return clusters().values().stream()
+                .flatMap(named ->
+                        named.stream().collect(Collectors.groupingBy(RetentionCandidate::uid)).values().stream())
+                .toList();
     }
 
     private Map<String, List<RetentionCandidate>> clusters() {

@@ -14,6 +14,8 @@ import java.util.Set;
  * @param verified whether its newest verification was good
  * @param part the digest of the selection of a partial backup; empty for others
  * @param misdated whether it was made with a clock that was ahead
+ * @param uid the cluster that it was taken from, while a change of the cluster is unconfirmed; else empty. Backups of one cluster never
+ *     replace those of another
  */
 public record RetentionCandidate(
         String id,
@@ -23,7 +25,8 @@ public record RetentionCandidate(
         boolean complete,
         boolean verified,
         String part,
-        boolean misdated) {
+        boolean misdated,
+        String uid) {
 
     /** Copies the tags. */
     public RetentionCandidate {
@@ -33,7 +36,12 @@ public record RetentionCandidate(
     /** A backup that is not partial. */
     public RetentionCandidate(
             String id, ZonedDateTime time, String cluster, Set<String> tags, boolean complete, boolean verified) {
-        this(id, time, cluster, tags, complete, verified, "", false);
+        this(id, time, cluster, tags, complete, verified, "", false, "");
+    }
+
+    /** The same backup, taken from the cluster with this UID. */
+    public RetentionCandidate withUid(String other) {
+        return new RetentionCandidate(id, time, cluster, tags, complete, verified, part, misdated, other);
     }
 
     /** Whether the backup is partial. */

@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param nodesUnknown why the nodes cannot be read, if they cannot
  * @param nodes the number of nodes
  * @param notReady the names of nodes that are not ready, sorted
+ * @param clusterUid the UID of the kube-system namespace, if known
+ * @param replacedServer the server in the kubeconfig, if it does not respond and {@code server} is another one
  */
 public record ApiStatus(
         Optional<Problem> down,
@@ -28,7 +30,9 @@ public record ApiStatus(
         Optional<String> version,
         Optional<Problem> nodesUnknown,
         int nodes,
-        List<String> notReady) {
+        List<String> notReady,
+        Optional<String> clusterUid,
+        Optional<String> replacedServer) {
 
     private static final GroupKind NODE = new GroupKind("", "Node");
 
@@ -42,12 +46,30 @@ public record ApiStatus(
         return down.stream().noneMatch(why -> why.exitCode() == ExitCode.USAGE);
     }
 
+    /** Whether it was asked and no answer came in time, so that it may be up. */
+    public boolean isLate() {
+        return down.filter(TimeLimit::isTimeout).isPresent();
+    }
+
+    /** Whether it is known to be up or to be down. */
+    public boolean isKnown() {
+        return isAsked() && !isLate();
+    }
+
     static ApiStatus down(Problem why) {
-        return new ApiStatus(Optional.of(why), Optional.empty(), Optional.empty(), Optional.empty(), 0, List.of());
+        return new ApiStatus(
+                Optional.of(why),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Reads the state from a reachable cluster. */
-    static ApiStatus of(ObjectSource cluster) {
+    static ApiStatus of(ObjectSource cluster, Optional<String> replacedServer) {
         List<String> notReady = Collections.synchronizedList(new ArrayList<>());
         int[] nodes = {0};
         Optional<Problem> unknown = Optional.empty();
@@ -68,7 +90,15 @@ public record ApiStatus(
         }
         Collections.sort(notReady);
         var from = cluster.provenance();
-        return new ApiStatus(Optional.empty(), from.server(), from.kubernetesVersion(), unknown, nodes[0], notReady);
+        return new ApiStatus(
+                Optional.empty(),
+                from.server(),
+                from.kubernetesVersion(),
+                unknown,
+                nodes[0],
+                notReady,
+                from.clusterUid(),
+                replacedServer);
     }
 
     /** Source: the condition Ready of core/v1 NodeStatus; it becomes Unknown when the kubelet does not report. */

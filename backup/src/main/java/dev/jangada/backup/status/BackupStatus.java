@@ -1,10 +1,13 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -32,6 +35,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param verified the newest complete backup with a good verification
  * @param restored the newest restore, good or bad
  * @param rehearsed the newest good restore test
+ * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
+ * @param clusterUid the UID of the cluster that {@code complete} was taken from, if known
  */
 public record BackupStatus(
         Optional<Problem> unreadable,
@@ -44,7 +49,9 @@ public record BackupStatus(
         Optional<EvidenceEntry> verification,
         Optional<Backup> verified,
         Optional<EvidenceEntry> restored,
-        Optional<EvidenceEntry> rehearsed) {
+        Optional<EvidenceEntry> rehearsed,
+        Optional<ClusterChange> clusterChange,
+        Optional<String> clusterUid) {
 
     /** Copies the lists. */
     public BackupStatus {
@@ -59,6 +66,8 @@ public record BackupStatus(
                 TrustedTime.at(now),
                 List.of(),
                 0,
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -80,6 +89,7 @@ public record BackupStatus(
         List<Backup> backups = time.correctlyDated(all);
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), time);
         Optional<Backup> complete = Backup.latest(backups);
+        var history = new ClusterHistory(backups, new Backups(repository)::manifest);
         return new BackupStatus(
                 Optional.empty(),
                 damaged.stream().sorted(Comparator.comparing(Id::toString)).toList(),
@@ -91,6 +101,8 @@ public record BackupStatus(
                 complete.flatMap(evidence::verification),
                 evidence.lastVerified(backups, cluster),
                 evidence.last(Kind.RESTORE, cluster),
-                evidence.lastGood(Kind.REHEARSAL, cluster));
+                evidence.lastGood(Kind.REHEARSAL, cluster),
+                history.change(),
+                complete.map(history::uid).filter(ClusterHistory::isCluster));
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param at when it was checked
  * @param api the API server, if its address is known
  * @param etcd etcd, if it can be reached
+ * @param eventsEtcd the separate etcd for events, if the hosts have one
  * @param hosts the hosts, if they are known
  * @param backups the backups, if there is a repository
  * @param certificates the certificates that were seen, with their expiry
@@ -24,6 +25,7 @@ public record ClusterStatus(
         Instant at,
         Optional<ApiStatus> api,
         Optional<EtcdStatus> etcd,
+        Optional<EtcdStatus> eventsEtcd,
         Optional<HostsStatus> hosts,
         Optional<BackupStatus> backups,
         List<Headroom.Certificate> certificates,

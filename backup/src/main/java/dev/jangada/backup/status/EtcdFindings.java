@@ -5,6 +5,7 @@ import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.etcd.client.Endpoint;
+import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +36,17 @@ final class EtcdFindings {
 
     static List<StatusFinding> of(EtcdStatus etcd) {
         var findings = new EtcdFindings(etcd);
+        findings.outsiders();
         findings.majority();
-        etcd.notStarted().forEach(id -> findings.add(Severity.DEGRADED, StatusMessage.ETCD_MEMBER_NOT_STARTED, id));
+        etcd.notStarted()
+                .forEach(member -> findings.add(
+                        Severity.DEGRADED,
+                        StatusMessage.ETCD_MEMBER_NOT_STARTED,
+                        member.hexId(),
+                        member.learner() ? 1 : 0,
+                        String.join(", ", member.peerUrls())));
         etcd.members().forEach(member -> member.status().ifPresent(status -> findings.member(member, status)));
-        etcd.alarms().forEach(findings::alarm);
+        findings.alarms();
         etcd.comparison().ifPresent(findings::comparison);
         return findings.findings;
     }
@@ -47,7 +55,46 @@ final class EtcdFindings {
         findings.add(StatusFinding.of(severity, Area.ETCD, message, arguments));
     }
 
+    /** The findings about the separate etcd for events, which holds nothing of value but which the API server needs. */
+    static List<StatusFinding> ofEvents(EtcdStatus etcd) {
+        return of(etcd).stream()
+                .filter(finding -> finding.severity() != Severity.NOTE)
+                .map(finding -> finding.sentence().code().equals(StatusMessage.ETCD_DOWN.code())
+                        ? StatusFinding.of(Severity.DOWN, Area.ETCD, StatusMessage.EVENTS_ETCD_DOWN)
+                        : StatusFinding.of(Severity.DEGRADED, Area.ETCD, StatusMessage.EVENTS_ETCD, finding.sentence()))
+                .toList();
+    }
+
+    /** An outsider that serves requests splits the cluster. One that does not is a former member. */
+    private void outsiders() {
+        List<EtcdMember> serving =
+                etcd.outsiders().stream().filter(EtcdMember::healthy).toList();
+        if (!serving.isEmpty()) {
+            add(Severity.DOWN, StatusMessage.ETCD_TWO_CLUSTERS, withRevisions(serving), withRevisions(etcd.members()));
+        }
+        etcd.outsiders().stream()
+                .filter(member -> !member.healthy())
+                .forEach(member -> add(Severity.DEGRADED, StatusMessage.ETCD_OUTSIDER, member.endpoint()));
+    }
+
+    private static String withRevisions(List<EtcdMember> members) {
+        return members.stream()
+                .flatMap(member -> member.status().stream()
+                        .map(status ->
+                                member.label() + " (rev. " + status.header().revision() + ")"))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
     private void majority() {
+        if (etcd.isUnknown()) {
+            etcd.members().stream()
+                    .filter(member -> member.isUnknown() || member.status().isPresent())
+                    .flatMap(member -> member.problem().stream())
+                    .findFirst()
+                    .ifPresent(why -> add(Severity.DEGRADED, StatusMessage.ETCD_UNKNOWN, why));
+            return;
+        }
         List<EtcdMember> silent =
                 etcd.members().stream().filter(member -> !member.healthy()).toList();
         if (silent.size() < etcd.members().size()) {
@@ -79,7 +126,7 @@ final class EtcdFindings {
     }
 
     private void member(EtcdMember member, MemberStatus status) {
-        if (status.leader() == 0) {
+        if (status.leader() == 0 && etcd.running() > 0) {
             add(Severity.DEGRADED, StatusMessage.ETCD_NO_LEADER, status.endpoint());
         }
         long lag = etcd.lag(status);
@@ -88,32 +135,54 @@ final class EtcdFindings {
         }
         long unused = status.dbSize() - status.dbSizeInUse();
         if (status.dbSize() >= WORTH_DEFRAGMENTING && 100 * unused > FRAGMENTED_PERCENT * status.dbSize()) {
-            add(
-                    Severity.NOTE,
-                    StatusMessage.ETCD_FRAGMENTED,
-                    member.label(),
-                    status.dbSize() >> 20,
-                    unused >> 20,
-                    status.endpoint().toString());
+            add(Severity.NOTE, StatusMessage.ETCD_FRAGMENTED, member.label(), status.dbSize() >> 20, unused >> 20);
         }
         long quota = status.quota().orElse(USUAL_QUOTA);
         long percent = Math.round(100.0 * status.dbSize() / quota);
-        if (percent < NEAR_PERCENT) {
+        if (percent < NEAR_PERCENT || !membersWith(Alarm.Kind.NOSPACE).isEmpty()) {
             return;
         }
         if (status.quota().isPresent()) {
-            add(Severity.DEGRADED, StatusMessage.ETCD_NEAR_QUOTA, status.endpoint(), percent);
+            add(Severity.DEGRADED, StatusMessage.ETCD_NEAR_QUOTA, member.label(), percent, revision());
         } else {
-            add(Severity.NOTE, StatusMessage.ETCD_NEAR_USUAL_QUOTA, status.endpoint(), status.dbSize() >> 20);
+            add(Severity.NOTE, StatusMessage.ETCD_NEAR_USUAL_QUOTA, member.label(), status.dbSize() >> 20, revision());
         }
     }
 
-    private void alarm(Alarm alarm) {
-        switch (alarm.kind()) {
-            case NOSPACE -> add(Severity.DOWN, StatusMessage.ETCD_NOSPACE, alarm.hexMemberId());
-            case CORRUPT -> add(Severity.DOWN, StatusMessage.ETCD_CORRUPT, alarm.hexMemberId());
-            case UNKNOWN -> add(Severity.DEGRADED, StatusMessage.ETCD_ALARM, alarm.hexMemberId());
+    /** A revision that every member has, for {@code etcdctl compact}. */
+    private String revision() {
+        return Long.toString(etcd.members().stream()
+                .flatMap(member -> member.status().stream())
+                .mapToLong(status -> status.header().revision())
+                .min()
+                .orElse(0));
+    }
+
+    private void alarms() {
+        for (Alarm.Kind kind : Alarm.Kind.values()) {
+            String names = membersWith(kind);
+            if (names.isEmpty()) {
+                continue;
+            }
+            switch (kind) {
+                case NOSPACE -> add(Severity.DOWN, StatusMessage.ETCD_NOSPACE, names, revision());
+                case CORRUPT -> add(Severity.DOWN, StatusMessage.ETCD_CORRUPT, names);
+                case UNKNOWN -> add(Severity.DEGRADED, StatusMessage.ETCD_ALARM, names);
+            }
         }
+    }
+
+    /** The names of the members that have raised an alarm. */
+    private String membersWith(Alarm.Kind kind) {
+        return etcd.alarms().stream()
+                .filter(alarm -> alarm.kind() == kind)
+                .map(alarm -> etcd.listed().stream()
+                        .filter(member -> member.hexId().equals(alarm.hexMemberId()))
+                        .map(Member::name)
+                        .findFirst()
+                        .orElseGet(alarm::hexMemberId))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private void comparison(DataComparison comparison) {

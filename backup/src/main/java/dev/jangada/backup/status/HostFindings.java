@@ -5,13 +5,14 @@ import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.hosts.facts.DiskSpace;
 import dev.jangada.hosts.facts.HostCertificate;
 import dev.jangada.hosts.facts.HostFacts;
-import dev.jangada.hosts.facts.HostService;
 import dev.jangada.hosts.facts.Memory;
+import dev.jangada.hosts.inventory.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ final class HostFindings {
     private final Instant now;
     private final List<StatusFinding> findings = new ArrayList<>();
 
+    private final Set<StatusMessage> renewals = EnumSet.noneOf(StatusMessage.class);
+
     private HostFindings(HostsStatus hosts, Instant now) {
         this.hosts = hosts;
         this.now = now;
@@ -47,9 +50,8 @@ final class HostFindings {
         findings.unreachable();
         findings.withoutRoot();
         findings.clocks();
-        hosts.hosts()
-                .forEach(host -> host.facts()
-                        .ifPresent(facts -> findings.host(host.host().name(), facts)));
+        hosts.hosts().forEach(host -> host.facts().ifPresent(facts -> findings.host(host.host(), facts)));
+        findings.renewals.forEach(advice -> findings.add(Severity.NOTE, advice));
         if (hosts.leftOut() > 0) {
             findings.add(Severity.NOTE, StatusMessage.HOSTS_LEFT_OUT, hosts.leftOut());
         }
@@ -133,18 +135,15 @@ final class HostFindings {
         return Math.round(difference.abs().toMillis() / 1000.0);
     }
 
-    private void host(String name, HostFacts facts) {
+    private void host(Host host, HostFacts facts) {
+        String name = host.name();
         facts.disks().forEach(disk -> disk(name, disk));
         Memory memory = facts.memory();
         if (memory.total() > 0 && memory.available() < LEAST_MEMORY) {
             addFor(name, StatusMessage.HOST_MEMORY, memory.available() >> 20);
         }
-        Stream.of(facts.service("kubelet"), facts.runtime(), facts.service("etcd"), facts.service("etcd-events"))
-                .flatMap(Optional::stream)
-                .filter(HostService::isDown)
-                .forEach(service -> addFor(
-                        name, StatusMessage.HOST_SERVICE, service.name(), service.state() + ", " + service.detail()));
         certificates(name, facts.certificatesInUse(name));
+        findings.addAll(ControlPlaneFindings.of(host, facts));
     }
 
     private void disk(String name, DiskSpace disk) {
@@ -191,6 +190,7 @@ final class HostFindings {
                 .map(HostCertificate::ends)
                 .min(Instant::compareTo)
                 .orElseThrow();
+        certificates.forEach(certificate -> CertificateAdvice.of(certificate).ifPresent(renewals::add));
         addFor(name, message, certificates.size(), files, StatusEvaluator.seconds(first));
     }
 }

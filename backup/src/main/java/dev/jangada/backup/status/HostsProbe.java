@@ -4,6 +4,7 @@ import dev.jangada.backup.hosts.EtcdThroughHosts;
 import dev.jangada.backup.hosts.EtcdThroughHosts.Member;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +35,6 @@ final class HostsProbe implements AutoCloseable {
     /** How long the other hosts with etcd may take after the first one. */
     private static final Duration OTHERS = Duration.ofSeconds(1);
 
-    /** How long a host may take to say how it does, once it is connected. */
-    private static final Duration ANSWER = Duration.ofSeconds(5);
-
     private final Executor threads;
     private final TimeLimit time;
     private final Map<Host, ConnectedHost> connected = new ConcurrentHashMap<>();
@@ -43,6 +42,7 @@ final class HostsProbe implements AutoCloseable {
     private @Nullable SshConnector connector;
     private boolean isClosed;
     private volatile boolean isComparing;
+    private volatile long etcdHosts;
 
     HostsProbe(Executor threads, TimeLimit time) {
         this.threads = threads;
@@ -60,11 +60,14 @@ final class HostsProbe implements AutoCloseable {
         return CompletableFuture.supplyAsync(opener::open, threads)
                 .thenCompose(access -> {
                     isComparing = access.compareHashes();
+                    etcdHosts = access.hosts().stream()
+                            .filter(host -> host.roles().contains(HostRole.ETCD))
+                            .count();
                     SshConnector ssh = connector(access);
                     List<CompletableFuture<HostStatus>> answers = access.hosts().stream()
                             .map(host -> time.within(
                                     limit,
-                                    CompletableFuture.supplyAsync(() -> ask(ssh, host), threads),
+                                    CompletableFuture.supplyAsync(() -> ask(ssh, host, limit), threads),
                                     () -> HostStatus.unknown(
                                             host,
                                             new Problem(
@@ -132,6 +135,11 @@ final class HostsProbe implements AutoCloseable {
         return withEtcd;
     }
 
+    /** How many hosts have the role etcd. */
+    long etcdHosts() {
+        return etcdHosts;
+    }
+
     private synchronized SshConnector connector(StatusRequest.Hosts access) {
         SshConnector made = access.connector().get();
         if (isClosed) {
@@ -141,11 +149,11 @@ final class HostsProbe implements AutoCloseable {
         return made;
     }
 
-    private HostStatus ask(SshConnector ssh, Host host) {
+    private HostStatus ask(SshConnector ssh, Host host, Duration limit) {
         try {
             ConnectedHost open = ssh.connect(host);
             connected.put(host, open);
-            return HostStatus.of(host, HostFacts.read(open, ANSWER));
+            return HostStatus.of(host, HostFacts.read(open, limit));
         } catch (Problem problem) {
             return HostStatus.unknown(host, problem);
         }
@@ -154,12 +162,13 @@ final class HostsProbe implements AutoCloseable {
     /**
      * How to reach etcd through the hosts, with the certificates that are there.
      *
-     * @return empty if no host has an etcd
+     * @param which selects the etcd of the cluster, or that for events
+     * @return empty if no host has that etcd
      * @throws Problem if the certificates cannot be read
      */
-    Optional<EtcdAccess> etcd(HostsStatus hosts) {
+    Optional<EtcdAccess> etcd(HostsStatus hosts, Function<HostFacts, Optional<EtcdInstallation>> which) {
         List<Member> members = hosts.hosts().stream()
-                .flatMap(host -> host.facts().flatMap(HostFacts::clusterEtcd).stream()
+                .flatMap(host -> host.facts().flatMap(which).stream()
                         .flatMap(etcd -> Optional.ofNullable(connected.get(host.host())).stream()
                                 .map(open -> new Member(open, etcd))))
                 .toList();

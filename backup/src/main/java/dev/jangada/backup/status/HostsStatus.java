@@ -20,4 +20,9 @@ public record HostsStatus(List<HostStatus> hosts, int leftOut, Optional<Problem>
     public HostsStatus {
         hosts = List.copyOf(hosts);
     }
+
+    /** Whether some hosts are still being asked. */
+    public boolean isPartial() {
+        return hosts.stream().anyMatch(HostStatus::isAwaited);
+    }
 }

@@ -7,6 +7,8 @@ import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
+import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Turns the results of the probes into findings. */
@@ -44,13 +47,52 @@ final class StatusEvaluator {
         findings.add(StatusFinding.of(severity, area, message, arguments));
     }
 
-    void api(ApiStatus api) {
+    /** Reports the API server. What runs on the hosts says whether one that is late is down, and etcd whether the data is affected. */
+    void api(ApiStatus api, Optional<EtcdStatus> etcd, Optional<HostsStatus> hosts) {
+        List<HostStatus> controlPlane = hosts.stream()
+                .flatMap(known -> known.hosts().stream())
+                .filter(host -> host.host().roles().contains(HostRole.CONTROL_PLANE))
+                .toList();
+        List<HostStatus> failing = controlPlane.stream()
+                .filter(StatusEvaluator::hasFailingApiServer)
+                .toList();
+        boolean isDown = api.isKnown() || (api.isLate() && !failing.isEmpty() && failing.equals(controlPlane));
         api.down()
                 .ifPresent(why -> add(
-                        api.isAsked() ? Severity.DOWN : Severity.DEGRADED,
+                        isDown ? Severity.DOWN : Severity.DEGRADED,
                         Area.API,
-                        api.isAsked() ? StatusMessage.API_DOWN : StatusMessage.API_UNKNOWN,
+                        isDown
+                                ? StatusMessage.API_DOWN
+                                : api.isLate() ? StatusMessage.API_LATE : StatusMessage.API_UNKNOWN,
                         why));
+        boolean isEtcdWell = etcd.filter(
+                        known -> known.running() > 0 && known.outsiders().isEmpty())
+                .isPresent();
+        if (isDown && api.down().isPresent() && isEtcdWell && !failing.isEmpty()) {
+            add(
+                    Severity.DEGRADED,
+                    Area.API,
+                    StatusMessage.API_DOWN_ETCD_UP,
+                    failing.getFirst().host().name());
+        }
+        api.replacedServer()
+                .ifPresent(down -> add(
+                        Severity.DEGRADED,
+                        Area.API,
+                        StatusMessage.API_REPLACED,
+                        down,
+                        api.server().orElse("")));
+        nodes(api);
+    }
+
+    private static boolean hasFailingApiServer(HostStatus host) {
+        return host.facts()
+                .flatMap(facts -> facts.staticPods().pod(StaticPod.API_SERVER))
+                .filter(pod -> pod.isDown() || pod.lastError().isPresent())
+                .isPresent();
+    }
+
+    private void nodes(ApiStatus api) {
         api.nodesUnknown().ifPresent(why -> add(Severity.DEGRADED, Area.NODES, StatusMessage.NODES_UNKNOWN, why));
         int bad = api.notReady().size();
         if (bad == 0) {
@@ -82,8 +124,39 @@ final class StatusEvaluator {
         findings.addAll(EtcdFindings.of(etcd));
     }
 
-    void hosts(HostsStatus hosts) {
+    void eventsEtcd(EtcdStatus etcd) {
+        findings.addAll(EtcdFindings.ofEvents(etcd));
+    }
+
+    void eventsEtcdUnknown(Problem why) {
+        add(
+                why.exitCode() == ExitCode.REFUSED ? Severity.NOTE : Severity.DEGRADED,
+                Area.ETCD,
+                StatusMessage.EVENTS_ETCD,
+                new Problem(ExitCode.DONE, StatusMessage.ETCD_UNKNOWN, why));
+    }
+
+    /** Reports the hosts; call it after {@link #etcd}. */
+    void hosts(HostsStatus hosts, Optional<EtcdStatus> etcd) {
+        etcd.ifPresent(known -> findings.addAll(MembershipFindings.of(known, hosts)));
         findings.addAll(HostFindings.of(hosts, now));
+        EtcdctlHint.of(findings, hosts).ifPresent(findings::add);
+    }
+
+    /** Reports a running cluster that is not the one in the newest backup, before a backup of it hides that. */
+    void sameCluster(ApiStatus api, BackupStatus backups) {
+        if (api.clusterUid().isPresent()
+                && backups.clusterUid().isPresent()
+                && !api.clusterUid().equals(backups.clusterUid())) {
+            Backup last = backups.complete().orElseThrow();
+            add(
+                    Severity.DEGRADED,
+                    Area.BACKUPS,
+                    StatusMessage.CLUSTER_NOT_IN_BACKUPS,
+                    last.sourceName(),
+                    seconds(last.time()),
+                    next("create", "--new-cluster"));
+        }
     }
 
     void certificate(Certificate certificate) {
@@ -115,6 +188,9 @@ final class StatusEvaluator {
                     backups.damaged().getFirst().brief());
         }
         clocks(backups);
+        backups.clusterChange()
+                .ifPresent(change -> findings.add(
+                        new StatusFinding(Severity.DEGRADED, Area.BACKUPS, Optional.empty(), change.problem())));
         if (backups.complete().isEmpty()) {
             add(Severity.DEGRADED, Area.BACKUPS, StatusMessage.NO_BACKUP, order.cluster(), next("create"));
             return;

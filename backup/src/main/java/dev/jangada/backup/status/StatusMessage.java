@@ -46,6 +46,13 @@ enum StatusMessage implements Message {
     HOST_DISK_FILES,
     HOST_MEMORY,
     HOST_SERVICE,
+    /** As {@link #HOST_SERVICE}, with the service's last error. */
+    HOST_SERVICE_FAILS {
+        @Override
+        public String code() {
+            return HOST_SERVICE.code();
+        }
+    },
     HOST_CERTIFICATES_END,
     HOST_CERTIFICATES_ENDED,
     CERTIFICATE_ENDS,
@@ -64,5 +71,31 @@ enum StatusMessage implements Message {
     VERIFICATION_FAILED,
     RUNS_UNKNOWN,
     RUN_NOT_WELL,
-    RUN_WARNED
+    RUN_WARNED,
+    API_LATE,
+    API_REPLACED,
+    API_DOWN_ETCD_UP,
+    ETCD_TWO_CLUSTERS,
+    ETCD_OUTSIDER,
+    ETCD_FEW_MEMBERS,
+    HOST_NOT_A_MEMBER,
+    HOST_WITHOUT_ETCD,
+    HOST_RESET,
+    MANIFEST_DUPLICATE,
+    MANIFEST_INVALID,
+    MANIFEST_MISSING,
+    ETCD_ADDRESS_MISSING,
+    ETCD_SETTINGS_DIFFER,
+    POD_EXITED,
+    POD_RESTARTED,
+    EVENTS_ETCD,
+    EVENTS_ETCD_DOWN,
+    ETCDCTL,
+    RENEW_KUBEADM,
+    RENEW_KUBELET_CLIENT,
+    RENEW_KUBELET_SERVER,
+    RENEW_KUBESPRAY_ETCD,
+    RENEW_CA,
+    CLUSTER_NOT_IN_BACKUPS,
+    POD_NOT_RUNNING
 }

@@ -5,6 +5,8 @@ import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.StatusRequest.Api;
+import dev.jangada.hosts.facts.EtcdInstallation;
+import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.problem.Problem;
 import dev.jangada.tls.Pem;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Collects the state of the API server, etcd, the backups and the last scheduled run. */
 final class StatusProbes {
@@ -73,7 +76,7 @@ final class StatusProbes {
         }
         var certificates = new ArrayList<Certificate>();
         try (var source = api.source()) {
-            ApiStatus status = ApiStatus.of(source);
+            ApiStatus status = ApiStatus.of(source, api.replacedServer());
             status.server()
                     .flatMap(server -> ServingCertificate.expiry(URI.create(server), PATIENCE))
                     .ifPresent(ends -> certificates.add(new Certificate("api-server", ends)));
@@ -89,7 +92,7 @@ final class StatusProbes {
         var access = order.etcd().get();
         EtcdStatus status;
         try {
-            status = EtcdStatus.of(access, order.limit());
+            status = EtcdCheck.run(access, order.limit());
         } catch (Problem unusable) {
             return EtcdProbe.late(unusable);
         }
@@ -115,11 +118,15 @@ final class StatusProbes {
     }
 
     /** Asks etcd through the hosts; their facts have the certificates. */
-    static EtcdProbe probeEtcd(Duration limit, HostsProbe probe, HostsStatus hosts) {
+    static EtcdProbe probeEtcd(
+            Duration limit,
+            HostsProbe probe,
+            HostsStatus hosts,
+            Function<HostFacts, Optional<EtcdInstallation>> which) {
         try {
-            return probe.etcd(hosts)
+            return probe.etcd(hosts, which)
                     .map(access -> new EtcdProbe(
-                            Optional.of(EtcdStatus.of(access, limit)), Optional.empty(), Optional.empty(), List.of()))
+                            Optional.of(EtcdCheck.run(access, limit)), Optional.empty(), Optional.empty(), List.of()))
                     .orElse(EtcdProbe.NONE);
         } catch (Problem problem) {
             return EtcdProbe.unknown(problem);

@@ -42,6 +42,20 @@ public record StatusRequest(
         Supplier<Duration> asked,
         NextCommand next) {
 
+    /** The time limit of {@code jangada status}. */
+    public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(8);
+
+    /** A timeout that suits {@link #DEFAULT_LIMIT}, extended in proportion if the limit is longer. */
+    public static Duration scaled(Duration timeout, Duration limit) {
+        return limit.compareTo(DEFAULT_LIMIT) <= 0
+                ? timeout
+                : timeout.multipliedBy(limit.toMillis()).dividedBy(DEFAULT_LIMIT.toMillis());
+    }
+
+    Duration scaled(Duration timeout) {
+        return scaled(timeout, limit);
+    }
+
     /** Formats a command line that users can copy, with the options for the same cluster and repository. */
     @FunctionalInterface
     public interface NextCommand {
@@ -54,8 +68,9 @@ public record StatusRequest(
      *
      * @param source the cluster, closed afterwards
      * @param clientCertificateEnds the expiry of the kubeconfig's client certificate, if it has one
+     * @param replacedServer the server in the kubeconfig, if it does not respond and the source is connected to another one
      */
-    public record Api(ObjectSource source, Optional<Instant> clientCertificateEnds) {}
+    public record Api(ObjectSource source, Optional<Instant> clientCertificateEnds, Optional<String> replacedServer) {}
 
     /** Has the state of the backups read from their repository, which it opens or has open. */
     @FunctionalInterface

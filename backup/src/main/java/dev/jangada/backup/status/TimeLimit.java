@@ -1,6 +1,8 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.problem.Problem;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +14,12 @@ import java.util.function.Supplier;
  * @param asked how long a person has been asked so far
  */
 record TimeLimit(Supplier<Duration> asked) {
+
+    /** Whether a problem only says that no answer came in time, which a slow network or a busy workstation can cause too. */
+    static boolean isTimeout(Problem problem) {
+        return problem.message() == StatusMessage.NOT_IN_TIME
+                || Set.of("timed-out", "no-answer").contains(problem.code());
+    }
 
     /**
      * The result of some work, or another one if it takes too long. The work goes on.

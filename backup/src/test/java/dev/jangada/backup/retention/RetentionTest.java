@@ -35,7 +35,8 @@ class RetentionTest {
                     !backup.contains("i"),
                     backup.contains("v"),
                     backup.replaceAll("[^p-q]", ""),
-                    backup.contains("m")));
+                    backup.contains("m"),
+                    ""));
         }
     }
 

@@ -49,7 +49,7 @@ class ClusterStatusTest {
     private static StatusRequest.Api connect(ControlPlane cluster) {
         LiveSource live =
                 LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"));
-        return new StatusRequest.Api(live, live.clientCertificateEnds());
+        return new StatusRequest.Api(live, live.clientCertificateEnds(), live.replacedServer());
     }
 
     private static void node(ControlPlane cluster, String name, String ready) throws Exception {
@@ -152,8 +152,12 @@ class ClusterStatusTest {
             others.countDown();
         });
         assertThat(status.verdict()).isEqualTo(OverallStatus.DOWN);
-        assertThat(status.findings().getFirst().sentence())
-                .hasMessage("The API server does not respond. No response within 2 s.");
+        assertThat(status.findings())
+                .extracting(
+                        finding -> finding.severity() + " " + finding.sentence().getMessage())
+                .anyMatch(text -> text.startsWith("DOWN etcd has no quorum"))
+                .anyMatch(text -> text.startsWith(
+                        "DEGRADED It is unknown whether the API server is up. No response within 2 s."));
         assertThat(status.etcd().orElseThrow().members()).hasSize(1);
     }
 

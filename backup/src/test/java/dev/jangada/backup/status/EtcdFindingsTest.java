@@ -39,7 +39,8 @@ class EtcdFindingsTest {
     }
 
     private static List<String> sentences(Optional<DataComparison> comparison, EtcdMember... members) {
-        return EtcdFindings.of(new EtcdStatus(List.of(members), List.of(), List.of(), 3, comparison)).stream()
+        return EtcdFindings.of(new EtcdStatus(List.of(members), List.of(), List.of(), 3, comparison, List.of()))
+                .stream()
                 .map(finding -> finding.severity() + " " + finding.sentence().getMessage())
                 .toList();
     }
@@ -59,7 +60,7 @@ class EtcdFindingsTest {
         assertThat(sentences(Optional.empty(), member(1, 1, 900L << 20, 200L << 20)))
                 .containsExactly(
                         "NOTE 700 of 900 MiB in the database of etcd member etcd1 are unused. To free them at a quiet"
-                                + " time, one member after the other: etcdctl defrag --endpoints https://10.0.0.11:2379");
+                                + " time, one member after the other: etcdctl defrag --cluster --command-timeout=5m");
     }
 
     @Test

@@ -127,11 +127,14 @@ class HostFindingsTest {
         certificate("/etc/kubernetes/admin.conf", "2025-12-20", "2026-12-20");
         certificate("/etc/kubernetes/scheduler.conf", "2025-12-31", "2026-12-31");
         assertThat(sentences(status("node1")))
-                .containsExactly(
-                        "1 certificate on host node1 has expired, since 2026-11-27T00:00:00Z: /etc/kubernetes/ssl/apiserver.crt."
-                                + " Renew it; those of kubeadm with kubeadm certs renew all",
-                        "1 certificate on host node1 expires soon, from 2026-12-20T00:00:00Z on: /etc/kubernetes/admin.conf."
-                                + " Renew it; those of kubeadm with kubeadm certs renew all");
+                .satisfiesExactly(
+                        expired -> assertThat(expired)
+                                .startsWith("1 certificate on host node1 has expired, since 2026-11-27T00:00:00Z:"
+                                        + " /etc/kubernetes/ssl/apiserver.crt. Renew it"),
+                        soon -> assertThat(soon)
+                                .isEqualTo("1 certificate on host node1 expires soon, from 2026-12-20T00:00:00Z on:"
+                                        + " /etc/kubernetes/admin.conf. Renew it."),
+                        advice -> assertThat(advice).contains("kubeadm certs renew all", "crictl stop", "admin.conf"));
     }
 
     /** Nobody needs them, or kubelet renews them in time. */
@@ -143,7 +146,10 @@ class HostFindingsTest {
         certificate("/var/lib/kubelet/pki/kubelet-client-current.pem", "2026-11-25", "2026-12-02");
         assertThat(sentences(status("node1"))).isEmpty();
         certificate("/etc/ssl/etcd/ssl/member-node1.pem", "2020-01-01", "2021-01-01");
-        assertThat(sentences(status("node1"))).hasSize(1);
+        assertThat(sentences(status("node1")))
+                .satisfiesExactly(
+                        expired -> assertThat(expired).contains("member-node1.pem"),
+                        advice -> assertThat(advice).contains("Kubespray playbook"));
     }
 
     @Test
@@ -152,9 +158,10 @@ class HostFindingsTest {
                 .map(name -> HostStatus.unknown(
                         host(name), new Problem(ExitCode.FAILED, StatusMessage.HOST_NOT_IN_TIME, name, 6)))
                 .toList();
-        assertThat(sentences(silent.getFirst())).containsExactly("Host a did not respond within 6 s.");
+        String late =
+                "Host a did not respond within 6 s, so its state is unknown. To wait longer: jangada status --timeout 60s";
+        assertThat(sentences(silent.getFirst())).containsExactly(late);
         assertThat(sentences(silent.toArray(HostStatus[]::new)))
-                .containsExactly(
-                        "4 hosts could not be checked: a, b, c, d. The first reason: Host a did not respond within 6 s.");
+                .containsExactly("4 hosts could not be checked: a, b, c, d. The first reason: " + late);
     }
 }

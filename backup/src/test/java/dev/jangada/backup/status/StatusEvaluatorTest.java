@@ -80,8 +80,18 @@ class StatusEvaluatorTest {
 
     private StatusEvaluator nodes(int all, List<String> notReady) {
         StatusEvaluator findings = findings();
-        findings.api(new ApiStatus(
-                Optional.empty(), Optional.of("https://x"), Optional.of("v1.36.1"), Optional.empty(), all, notReady));
+        findings.api(
+                new ApiStatus(
+                        Optional.empty(),
+                        Optional.of("https://x"),
+                        Optional.of("v1.36.1"),
+                        Optional.empty(),
+                        all,
+                        notReady,
+                        Optional.empty(),
+                        Optional.empty()),
+                Optional.empty(),
+                Optional.empty());
         return findings;
     }
 
@@ -92,7 +102,8 @@ class StatusEvaluatorTest {
         quota = OptionalLong.of(8L << 30);
         assertThat(codes(etcd(1_900L << 20))).isEmpty();
         StatusEvaluator near = etcd(7L << 30, new Alarm(255, Alarm.Kind.NOSPACE), new Alarm(1, Alarm.Kind.UNKNOWN));
-        assertThat(codes(near)).containsExactly("DOWN etcd-nospace", "DEGRADED etcd-near-quota", "DEGRADED etcd-alarm");
+        assertThat(codes(near)).containsExactly("DOWN etcd-nospace", "DEGRADED etcd-alarm");
+        assertThat(codes(etcd(7L << 30))).containsExactly("DEGRADED etcd-near-quota");
         assertThat(near.worstFirst().getFirst().sentence()).hasMessageContaining("member ff");
     }
 
@@ -119,7 +130,8 @@ class StatusEvaluatorTest {
                 List.of(),
                 List.of(alarms),
                 1,
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
         return findings;
     }
 

@@ -1,10 +1,9 @@
 package dev.jangada.cli.access;
 
+import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.sources.access.AccessMessage;
 import dev.jangada.sources.access.PassphraseSource;
 import dev.jangada.sources.access.RepositoryOpener;
 import dev.jangada.sources.access.RepositoryOverrides;
@@ -13,8 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -32,8 +29,6 @@ public final class RepositoryAccessOptions {
     private static final String RETRY_LOCK = "--retry-lock";
 
     /** As Go writes durations, which restic's option takes; and as the settings write them. */
-    private static final Pattern WAIT = Pattern.compile("(?:(\\d{1,6})h)?(?:(\\d{1,6})m(?:in)?)?(?:(\\d{1,6})s)?");
-
     @Option(
             names = {"-r", "--repository"},
             paramLabel = "URL",
@@ -87,7 +82,7 @@ public final class RepositoryAccessOptions {
                                     PASSWORD_COMMAND),
                             Optional.ofNullable(caFile),
                             noCache,
-                            retryLock == null ? defaultLockWait : duration(retryLock)));
+                            retryLock == null ? defaultLockWait : DurationText.parse(RETRY_LOCK, retryLock)));
             opener = known;
         }
         return known;
@@ -127,19 +122,5 @@ public final class RepositoryAccessOptions {
         if (value != null) {
             words.addAll(List.of(option, value.toString()));
         }
-    }
-
-    private static Duration duration(String text) {
-        Matcher parts = WAIT.matcher(text);
-        if (text.isEmpty() || !parts.matches()) {
-            throw new Problem(ExitCode.USAGE, AccessMessage.BAD_RETRY_LOCK, RETRY_LOCK, text);
-        }
-        return Duration.ofHours(number(parts.group(1)))
-                .plusMinutes(number(parts.group(2)))
-                .plusSeconds(number(parts.group(3)));
-    }
-
-    private static long number(@Nullable String digits) {
-        return digits == null ? 0 : Long.parseLong(digits);
     }
 }

@@ -68,7 +68,6 @@ enum BackupCommandMessage implements Message {
     VERIFIED_WITH_ETCD,
     VERIFIED_INCOMPLETE,
     NOT_SOUND,
-    EVIDENCE_NOT_KEPT,
     NOTHING_TO_PRUNE,
     PRUNE_PLAN,
     PRUNE_ASK,
@@ -90,7 +89,8 @@ enum BackupCommandMessage implements Message {
     PLAN_EVIDENCE,
     NOTHING_TO_FORGET,
     FORGOTTEN,
-    EVIDENCE_FORGOTTEN;
+    EVIDENCE_FORGOTTEN,
+    EXPORTED_SETTINGS;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

@@ -60,6 +60,9 @@ final class BackupCreateCommand implements Callable<Integer> {
     @Option(names = "--no-hosts", descriptionKey = "backup.no-hosts")
     private boolean noHosts;
 
+    @Option(names = "--new-cluster", descriptionKey = "backup.create.new-cluster")
+    private boolean newCluster;
+
     @Option(
             names = "--tag",
             split = ",",
@@ -83,6 +86,9 @@ final class BackupCreateCommand implements Callable<Integer> {
         try (Repository repository = use.open(jangada);
                 ClusterBackup source = ClusterBackup.connect(
                         jangada.globals().cluster(), "jangada " + Version.text(), parts(), access, hosts())) {
+            if (newCluster) {
+                source.confirmNewCluster();
+            }
             CreatedBackup created = create(repository, source);
             if (output.isJson()) {
                 JsonOutput.print(jangada.terminal(), BackupJson.created(created));
@@ -118,12 +124,7 @@ final class BackupCreateCommand implements Callable<Integer> {
     }
 
     private Optional<BackupHosts> hosts() {
-        return noHosts
-                ? Optional.empty()
-                : Optional.of(BackupHosts.find(
-                        hosts.finder(jangada),
-                        includeWorkers
-                                || jangada.globals().settings().selection().includeWorkers()));
+        return noHosts ? Optional.empty() : Optional.of(BackupHosts.find(hosts.finder(jangada), includeWorkers));
     }
 
     private void printProblems(CreatedBackup created) {

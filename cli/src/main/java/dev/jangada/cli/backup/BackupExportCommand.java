@@ -3,6 +3,7 @@ package dev.jangada.cli.backup;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.export.Export;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.read.BackupSource;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
@@ -49,6 +50,10 @@ final class BackupExportCommand implements Callable<Integer> {
     @Nullable
     private Path tar;
 
+    @Option(names = "--settings", paramLabel = "FILE", descriptionKey = "backup.export.settings")
+    @Nullable
+    private Path settings;
+
     @Mixin
     private BackupAccessOptions use;
 
@@ -60,7 +65,7 @@ final class BackupExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = jangada.terminal();
-        if (Stream.of(dump, etcd, tar).filter(Objects::nonNull).count() != 1) {
+        if (Stream.of(dump, etcd, tar, settings).filter(Objects::nonNull).count() != 1) {
             throw new Problem(ExitCode.USAGE, BackupCommandMessage.EXPORT_ONE_FORM);
         }
         try (Repository repository = use.open(jangada)) {
@@ -84,6 +89,14 @@ final class BackupExportCommand implements Callable<Integer> {
                                 BackupCommandMessage.EXPORTED_TAR,
                                 tar,
                                 backup.id().brief()));
+            } else if (settings != null) {
+                BackupManifest manifest = backups.manifest(backup);
+                Export.settings(manifest, settings);
+                terminal.out()
+                        .println(terminal.text(
+                                BackupCommandMessage.EXPORTED_SETTINGS,
+                                settings,
+                                manifest.hostFiles().hosts().size()));
             } else if (dump != null) {
                 return dump(backups, backup, dump);
             }

@@ -74,15 +74,10 @@ final class BackupVerifyCommand implements Callable<Integer> {
         }
     }
 
-    /** Stores the evidence. If that fails, the user is warned; the backup is verified all the same. */
     private void storeEvidence(Repository repository, Verification verification) {
-        try {
-            VerifyRun.of(jangada)
-                    .storeEvidence(repository, verification)
-                    .ifPresent(left -> jangada.terminal().note(CommandMessage.WARNING, left));
-        } catch (Problem problem) {
-            jangada.terminal().note(BackupCommandMessage.EVIDENCE_NOT_KEPT, problem);
-        }
+        VerifyRun.of(jangada)
+                .storeEvidence(repository, verification)
+                .ifPresent(warning -> jangada.terminal().note(CommandMessage.WARNING, warning));
     }
 
     private void text(Verification verification) {

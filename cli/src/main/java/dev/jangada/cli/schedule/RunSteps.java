@@ -203,9 +203,7 @@ final class RunSteps implements AutoCloseable {
     }
 
     private BackupHosts hosts() {
-        return BackupHosts.find(
-                new HostFinder(jangada.globals().user(), HostOverrides.NONE),
-                jangada.globals().settings().selection().includeWorkers());
+        return BackupHosts.find(new HostFinder(jangada.globals().user(), HostOverrides.NONE), false);
     }
 
     private Done verify() {

@@ -9,6 +9,7 @@ import dev.jangada.etcd.client.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** etcd as text: a sentence about the cluster, and a table of its members. */
 final class EtcdText {
@@ -24,11 +25,16 @@ final class EtcdText {
 
     /** How many members run, and how many more may fail. */
     String summary(EtcdStatus etcd) {
-        int all = Math.max(etcd.voters(), etcd.members().size());
+        if (etcd.isSplit()) {
+            return terminal.text(StatusCommandMessage.ETCD_SPLIT);
+        }
+        if (etcd.isUnknown()) {
+            return terminal.text(StatusCommandMessage.UNKNOWN);
+        }
         String members = terminal.text(
                 etcd.running() == 0 ? StatusCommandMessage.ETCD_NO_MAJORITY : StatusCommandMessage.ETCD_MEMBERS,
                 etcd.running(),
-                all,
+                etcd.size(),
                 etcd.mayFail());
         return members
                 + etcd.comparison()
@@ -41,7 +47,7 @@ final class EtcdText {
     List<String> table(EtcdStatus etcd) {
         var table = new TextTable(TEXTS, GAP);
         table.row(List.of(terminal.text(StatusCommandMessage.ETCD_COLUMNS).split("\\|", -1)));
-        etcd.members().stream()
+        Stream.concat(etcd.members().stream(), etcd.outsiders().stream())
                 .sorted(Comparator.comparing(EtcdMember::label))
                 .forEach(member -> table.row(row(etcd, member)));
         return table.lines();
@@ -54,9 +60,10 @@ final class EtcdText {
             return List.of(name, terminal.text(StatusCommandMessage.UNKNOWN), "", "", "", "", address(member));
         }
         MemberStatus status = said.get();
+        boolean isOutsider = etcd.outsiders().contains(member);
         return List.of(
                 name,
-                terminal.text(role(etcd, status)),
+                terminal.text(isOutsider ? StatusCommandMessage.OUTSIDER : role(etcd, status)),
                 Terminal.printable(status.version()),
                 status.quota().isPresent()
                         ? terminal.text(
@@ -65,13 +72,13 @@ final class EtcdText {
                                 bytes(status.quota().getAsLong()))
                         : bytes(status.dbSize()),
                 bytes(status.dbSizeInUse()),
-                Long.toString(etcd.lag(status)),
+                isOutsider ? "–" : Long.toString(etcd.lag(status)),
                 address(member));
     }
 
     /** The role. A member takes a few seconds to notice that it has lost the majority. */
     private static StatusCommandMessage role(EtcdStatus etcd, MemberStatus status) {
-        if (status.leader() == 0 || etcd.running() == 0) {
+        if (status.leader() == 0 || (etcd.running() == 0 && !etcd.isUnknown())) {
             return StatusCommandMessage.NO_LEADER;
         }
         if (status.leads()) {

@@ -53,10 +53,26 @@ final class HostJson {
                     .put("state", service.state())
                     .put("detail", service.detail());
             service.version().ifPresent(version -> one.put("version", version));
+            service.lastError().ifPresent(line -> one.put("lastError", line));
         });
         facts.runtime().ifPresent(runtime -> json.put("containerRuntime", runtime.name()));
+        ArrayNode addresses = json.putArray("ipAddresses");
+        facts.addresses().forEach(address -> addresses.add(address.getHostAddress()));
+        ArrayNode pods = json.putArray("staticPods");
+        facts.staticPods().pods().forEach(pod -> {
+            ObjectNode one = pods.addObject()
+                    .put("name", pod.name())
+                    .put("state", pod.state().word())
+                    .put("restarts", pod.restarts());
+            pod.manifests().forEach(one.putArray("manifests")::add);
+            pod.lastError().ifPresent(line -> one.put("lastError", line));
+        });
         ArrayNode etcd = json.putArray("etcd");
-        facts.etcd().forEach(installation -> etcd(etcd.addObject(), installation));
+        facts.etcd()
+                .forEach(installation -> etcd(
+                        etcd.addObject()
+                                .put("running", facts.process(installation).isPresent()),
+                        installation));
         ArrayNode certificates = json.putArray("certificates");
         facts.certificates()
                 .forEach(certificate -> certificates

@@ -12,6 +12,7 @@ import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.EtcdParameter;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.HostService;
+import dev.jangada.hosts.facts.StaticPod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -138,6 +139,7 @@ final class HostText {
                                         .orElse(""))));
         paragraphs.add(general.lines());
         paragraphs.add(disks(facts));
+        paragraphs.add(staticPods(facts));
         facts.etcd().forEach(etcd -> paragraphs.add(etcd(etcd)));
         paragraphs.add(certificates(facts));
         return paragraphs.stream()
@@ -159,6 +161,24 @@ final class HostText {
                         percent(disk.freePercent()),
                         terminal.text(StatusCommandMessage.OF, bytes(disk.free()), bytes(disk.size())),
                         String.join(" ", disk.directories()))));
+        return table.lines();
+    }
+
+    private List<String> staticPods(HostFacts facts) {
+        var table = new TextTable(TEXTS, GAP);
+        table.row(columns(StatusCommandMessage.POD_COLUMNS));
+        for (StaticPod pod : facts.staticPods().pods()) {
+            table.row(List.of(
+                    pod.name(),
+                    switch (pod.state()) {
+                        case RUNNING -> terminal.text(StatusCommandMessage.POD_RUNNING);
+                        case EXITED -> terminal.text(StatusCommandMessage.POD_EXITED);
+                        case NOT_STARTED -> terminal.text(StatusCommandMessage.POD_NOT_STARTED);
+                        case UNKNOWN -> NONE;
+                    },
+                    pod.state() == StaticPod.State.UNKNOWN ? NONE : Integer.toString(pod.restarts()),
+                    pod.manifest()));
+        }
         return table.lines();
     }
 

@@ -9,6 +9,7 @@ import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.HostAccessOptions;
+import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
@@ -40,9 +41,6 @@ import picocli.CommandLine.Option;
 @Command(name = "status")
 public final class StatusCommand implements Callable<Integer> {
 
-    /** An answer must come in time, also if half of the cluster is down. */
-    private static final Duration LIMIT = Duration.ofSeconds(8);
-
     private final Jangada jangada;
     private final Terminal terminal;
 
@@ -55,6 +53,10 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--host", paramLabel = "NAME", descriptionKey = "status.host")
     @Nullable
     private String host;
+
+    @Option(names = "--timeout", paramLabel = "DURATION", descriptionKey = "status.timeout")
+    @Nullable
+    private String timeout;
 
     @Mixin
     private OutputOption output = new OutputOption();
@@ -81,7 +83,7 @@ public final class StatusCommand implements Callable<Integer> {
                                 ? Optional.of(BackupsReader.opening(repository::open))
                                 : Optional.empty(),
                         hosts.finder(jangada),
-                        LIMIT);
+                        limit());
         if (output.isJson()) {
             ClusterStatus status = ClusterStatus.of(order, Clock.systemUTC());
             JsonOutput.print(terminal, StatusJson.of(status));
@@ -92,7 +94,20 @@ public final class StatusCommand implements Callable<Integer> {
                 order,
                 Clock.systemUTC(),
                 part -> jangada.globals().user().prompt().undisturbed(() -> part(part)));
+        status.eventsEtcd()
+                .ifPresent(etcd -> fact(StatusCommandMessage.EVENTS_ETCD, new EtcdText(terminal).summary(etcd)));
         return verdict(status);
+    }
+
+    private Duration limit() {
+        if (timeout == null) {
+            return StatusRequest.DEFAULT_LIMIT;
+        }
+        Duration limit = DurationText.parse("--timeout", timeout);
+        if (limit.isZero() || limit.compareTo(Duration.ofHours(1)) > 0) {
+            throw new Problem(ExitCode.USAGE, StatusCommandMessage.BAD_TIMEOUT, timeout);
+        }
+        return limit;
     }
 
     /** The name of the cluster from options or settings, or that of the context with a notice, as for {@code backup create}. */
@@ -112,7 +127,7 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterHosts found =
                 finder.find().orElseThrow(() -> new Problem(ExitCode.USAGE, StatusCommandMessage.NO_HOSTS));
         var requests = new StatusRequests(jangada.globals().cluster(), jangada.globals()::followUp);
-        ClusterStatus status = ClusterStatus.of(requests.ofHost(finder, found, name, LIMIT), Clock.systemUTC());
+        ClusterStatus status = ClusterStatus.of(requests.ofHost(finder, found, name, limit()), Clock.systemUTC());
         if (output.isJson()) {
             JsonOutput.print(terminal, StatusJson.of(status));
             return status.verdict().exitCode().code();
@@ -131,7 +146,10 @@ public final class StatusCommand implements Callable<Integer> {
                 terminal.text(
                         switch (status.verdict()) {
                             case OK -> StatusCommandMessage.VERDICT_OK;
-                            case DEGRADED -> StatusCommandMessage.VERDICT_DEGRADED;
+                            case DEGRADED ->
+                                status.api().filter(ApiStatus::isLate).isPresent()
+                                        ? StatusCommandMessage.UNKNOWN
+                                        : StatusCommandMessage.VERDICT_DEGRADED;
                             case DOWN -> StatusCommandMessage.VERDICT_DOWN;
                         }));
         if (!status.findings().isEmpty()) {
@@ -166,7 +184,9 @@ public final class StatusCommand implements Callable<Integer> {
                 .ifPresent(backups -> backups(table, backups, status.at()));
         print(table);
         status.etcd().ifPresent(etcd -> paragraph(new EtcdText(terminal).table(etcd)));
-        status.hosts().ifPresent(known -> paragraph(new HostText(terminal).table(known, status.findings())));
+        status.hosts()
+                .filter(known -> !known.isPartial())
+                .ifPresent(known -> paragraph(new HostText(terminal).table(known, status.findings())));
     }
 
     /** Prints lines that belong together, with an empty line before them and before what follows. */

@@ -49,5 +49,13 @@ public enum StatusCommandMessage implements Message {
     REHEARSED_FACT,
     NONE,
     AGO,
-    CERTIFICATE
+    CERTIFICATE,
+    ETCD_SPLIT,
+    OUTSIDER,
+    EVENTS_ETCD,
+    BAD_TIMEOUT,
+    POD_COLUMNS,
+    POD_RUNNING,
+    POD_EXITED,
+    POD_NOT_STARTED
 }

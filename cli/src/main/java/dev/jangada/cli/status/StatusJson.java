@@ -8,9 +8,11 @@ import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.EtcdStatus;
+import dev.jangada.etcd.client.Member;
 import dev.jangada.kube.model.Json;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The status of a cluster as JSON; its messages are English. */
 final class StatusJson {
@@ -25,6 +27,7 @@ final class StatusJson {
                 .put("verdict", status.verdict().name().toLowerCase(Locale.ROOT));
         status.api().ifPresent(api -> json.set("api", api(api)));
         status.etcd().ifPresent(etcd -> json.set("etcd", etcd(etcd)));
+        status.eventsEtcd().ifPresent(etcd -> json.set("eventsEtcd", etcd(etcd)));
         status.hosts().ifPresent(hosts -> {
             ArrayNode list = json.putArray("hosts");
             hosts.hosts().forEach(host -> list.add(HostJson.of(host)));
@@ -51,6 +54,8 @@ final class StatusJson {
     private static ObjectNode api(ApiStatus api) {
         ObjectNode json = Json.object().put("answers", api.down().isEmpty());
         api.server().ifPresent(server -> json.put("server", server));
+        api.replacedServer().ifPresent(server -> json.put("replacedServer", server));
+        api.clusterUid().ifPresent(uid -> json.put("clusterUid", uid));
         api.version().ifPresent(version -> json.put("kubernetesVersion", version));
         if (api.down().isEmpty() && api.nodesUnknown().isEmpty()) {
             json.put("nodes", api.nodes());
@@ -62,10 +67,12 @@ final class StatusJson {
     private static ObjectNode etcd(EtcdStatus etcd) {
         ObjectNode json = Json.object();
         ArrayNode members = json.putArray("members");
-        etcd.members().forEach(member -> {
+        Stream.concat(etcd.members().stream(), etcd.outsiders().stream()).forEach(member -> {
+            boolean isMember = !etcd.outsiders().contains(member);
             ObjectNode one = members.addObject()
                     .put("endpoint", member.endpoint().toString())
-                    .put("healthy", member.healthy());
+                    .put("healthy", isMember && member.healthy())
+                    .put("member", isMember);
             member.name().ifPresent(name -> one.put("name", name));
             member.status().ifPresent(status -> {
                 one.put("version", status.version())
@@ -85,7 +92,7 @@ final class StatusJson {
                     .put("same", data.different().isEmpty());
             data.different().forEach(member -> comparison.withArray("different").add(member.toString()));
         });
-        etcd.notStarted().forEach(json.putArray("notStarted")::add);
+        etcd.notStarted().stream().map(Member::hexId).forEach(json.putArray("notStarted")::add);
         ArrayNode alarms = json.putArray("alarms");
         etcd.alarms()
                 .forEach(alarm -> alarms.addObject()
@@ -105,6 +112,11 @@ final class StatusJson {
                     .forEach(backup -> misdated.addObject()
                             .put("id", backup.id().toString())
                             .put("time", backup.time().toString()));
+            backups.clusterChange().ifPresent(change -> {
+                ArrayNode before =
+                        json.putObject("clusterChange").put("uid", change.uid()).putArray("lastBefore");
+                change.lastBefore().forEach(backup -> before.add(backup.id().toString()));
+            });
             backup(json, "newest", backups.newest());
             backup(json, "lastComplete", backups.complete());
             backup(json, "lastVerified", backups.verified());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.cli.CliResult;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -100,6 +102,14 @@ final class HostFilesTest {
         node1.run("ln", "-s", "/etc/shadow", "/etc/kubernetes/hostile-link").orFail();
         node1.run("touch", "/etc/kubernetes/hostile\nhostile").orFail();
         node1.run("mkfifo", "/etc/kubernetes/hostile-pipe").orFail();
+        // Unusual places for certificates, and what kubeadm and restores leave behind.
+        hosts.host("node2").shell("""
+                mkdir -p /opt/etcd-pki /etc/cilium/certs /etc/kubernetes/.before-restore-1 /etc/kubernetes/tmp/kubeadm-backup-etcd-1
+                touch /opt/etcd-pki/ca.pem /opt/etcd-pki/ca-key.pem /etc/cilium/certs/key.pem /etc/kubernetes/.before-restore-1/old
+                touch /etc/ssl/shared.pem /etc/ssl/unrelated.pem
+                truncate -s 61M /etc/kubernetes/tmp/kubeadm-backup-etcd-1/0.tmp
+                printf '%s\\n' ETCD_TRUSTED_CA_FILE=/opt/etcd-pki/ca.pem ETCD_PEER_TRUSTED_CA_FILE=/etc/ssl/shared.pem >>/etc/etcd.env
+                """);
         // A file that nobody can read.
         node1.run("touch", "/etc/kubernetes/hostile-disk").orFail();
         node1.run("mount", "--bind", "/proc/1/mem", "/etc/kubernetes/hostile-disk")
@@ -200,8 +210,37 @@ final class HostFilesTest {
                         new byte[0])
                 .orFail();
         assertThat(listing(unpacked.resolve("hosts/node1"))).isEqualTo(wanted);
+        Path node2 = unpacked.resolve("hosts/node2");
+        assertThat(List.of("opt/etcd-pki/ca-key.pem", "etc/cilium/certs/key.pem", "etc/ssl/shared.pem"))
+                .allSatisfy(file -> assertThat(node2.resolve(file)).exists());
+        assertThat(List.of("etc/ssl/unrelated.pem", "etc/kubernetes/.before-restore-1"))
+                .allSatisfy(file -> assertThat(node2.resolve(file)).doesNotExist());
         assertThat(unpacked.resolve("workstation/inventory/credentials/kube_encrypt_token.creds"))
                 .hasContent(PLANTED);
+    }
+
+    @Test
+    void theKeysOnTheHostsDecryptSecretsAndTheListOfHostsComesBack() throws IOException {
+        BackupFixture fixture = BackupFixture.onDirectory(folder, cluster);
+        fixture.init();
+        JsonNode created = BackupFixture.json(fixture.must(
+                "backup",
+                "create",
+                "--no-api",
+                "-o",
+                "json",
+                "--inventory",
+                hosts.inventory().toString()));
+        assertThat(created.path("complete").asBoolean()).isTrue();
+        assertThat(fixture.must(
+                        "get", "secrets", "-n", "default", "--from", "backup:latest@" + created.path("revision")))
+                .contains("tesouro");
+
+        Path written = folder.resolve("new.yaml");
+        fixture.must("backup", "export", "--settings", written.toString());
+        assertThat(CliResult.withEnvironment(Map.of(), false, "hosts", "list", "--config", written.toString())
+                        .out())
+                .contains("node3", hosts.host("node3").address());
     }
 
     /** The hash of everything that a backup holds of the hosts. */

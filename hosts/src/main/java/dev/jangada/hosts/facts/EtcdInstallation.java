@@ -77,14 +77,21 @@ public record EtcdInstallation(
                 .toList();
     }
 
-    /** The directories on the host that hold its certificates and keys. */
-    public List<String> certificateDirectories() {
+    /** Its certificates and keys on the host, and those of {@code etcdctl}. */
+    public List<String> certificateFiles() {
         return Stream.concat(
                         parameters.stream()
                                 .filter(parameter -> parameter.name().matches(".*(cert|key|ca)-file"))
                                 .map(EtcdParameter::value),
                         clientFiles.stream().flatMap(files -> Stream.of(files.ca(), files.certificate(), files.key())))
                 .filter(file -> file.startsWith("/") && file.lastIndexOf('/') > 0)
+                .distinct()
+                .toList();
+    }
+
+    /** The directories on the host that hold its certificates and keys. */
+    public List<String> certificateDirectories() {
+        return certificateFiles().stream()
                 .map(file -> file.substring(0, file.lastIndexOf('/')))
                 .distinct()
                 .toList();

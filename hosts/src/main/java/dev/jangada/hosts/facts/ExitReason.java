@@ -26,9 +26,23 @@ final class ExitReason {
 
     private ExitReason() {}
 
-    /** The last fatal line of a log, or else its last line. */
-    static Optional<String> of(List<String> lines) {
-        return fatalLine(lines).or(() -> lines.reversed().stream().findFirst().map(ExitReason::readable));
+    /**
+     * Why a container exited: its last fatal line, or else a last line that the run before ended with too. The last line of a container
+     * that was killed says nothing.
+     *
+     * @param runs the logs of its last runs, newest first
+     */
+    static Optional<String> ofContainer(List<List<String>> runs) {
+        if (runs.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> before = runs.stream().skip(1).findFirst().flatMap(ExitReason::lastLine);
+        return fatalLine(runs.getFirst())
+                .or(() -> lastLine(runs.getFirst()).filter(line -> before.equals(Optional.of(line))));
+    }
+
+    private static Optional<String> lastLine(List<String> lines) {
+        return lines.reversed().stream().findFirst().map(ExitReason::readable);
     }
 
     /** The last fatal line of a log. */
@@ -39,15 +53,19 @@ final class ExitReason {
                 .map(ExitReason::readable);
     }
 
-    /** Why a service exited, from the end of its journal; systemd's own words only if the program wrote nothing. */
+    /** Why a service exited, from the end of its journal; systemd's own words only if the program wrote nothing, and no guess if it was killed. */
     static Optional<String> ofService(List<String> journal) {
         List<String> lastRun = journal.reversed().stream()
                 .takeWhile(line -> !line.matches("Start(ing|ed) \\S+(\\.service)?( - .*|: .*|\\.+)"))
                 .toList()
                 .reversed();
-        return of(lastRun.stream()
+        if (lastRun.stream().anyMatch(line -> line.contains("code=killed"))) {
+            return fatalLine(lastRun);
+        }
+        return fatalLine(lastRun)
+                .or(() -> lastLine(lastRun.stream()
                         .filter(line -> !FROM_SYSTEMD.matcher(line).find())
-                        .toList())
+                        .toList()))
                 .or(() -> lastRun.stream().findFirst().map(ExitReason::readable));
     }
 

@@ -84,6 +84,8 @@ public record StaticPods(List<StaticPod> pods, List<String> invalidManifests) {
                 flags,
                 logs.isEmpty() ? StaticPod.State.NOT_STARTED : StaticPod.State.EXITED,
                 restarts,
-                logs.stream().findFirst().flatMap(log -> ExitReason.of(ExitReason.containerLines(log.getValue()))));
+                ExitReason.ofContainer(logs.stream()
+                        .map(log -> ExitReason.containerLines(log.getValue()))
+                        .toList()));
     }
 }

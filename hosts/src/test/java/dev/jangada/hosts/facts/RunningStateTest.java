@@ -75,13 +75,13 @@ class RunningStateTest {
 
     @Test
     void fatalLinesOfEveryLogFormat() {
-        assertThat(ExitReason.of(List.of(
+        assertThat(ExitReason.fatalLine(List.of(
                         "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"bind: no\",\"stacktrace\":\"x\"}",
                         "bye")))
                 .contains("discovery failed: bind: no");
-        assertThat(ExitReason.of(List.of("2026-01-02 03:04:05.6 C | etcdmain: no space", "bye")))
+        assertThat(ExitReason.fatalLine(List.of("2026-01-02 03:04:05.6 C | etcdmain: no space", "bye")))
                 .contains("etcdmain: no space");
-        assertThat(ExitReason.of(ExitReason.containerLines(
+        assertThat(ExitReason.fatalLine(ExitReason.containerLines(
                         "{\"log\":\"Error: unknown flag: --x\\n\",\"stream\":\"stderr\"}\n{\"log\":\"Usage\\n\"}")))
                 .contains("Error: unknown flag: --x");
         assertThat(ExitReason.ofService(List.of(
@@ -90,6 +90,17 @@ class RunningStateTest {
                         "permission denied",
                         "etcd.service: Failed with result 'exit-code'.")))
                 .contains("permission denied");
+    }
+
+    @Test
+    void theLastLineOfAKilledProcessIsNoReason() {
+        assertThat(ExitReason.ofContainer(List.of(List.of("trace[2] transaction"), List.of("trace[1] transaction"))))
+                .isEmpty();
+        assertThat(ExitReason.ofContainer(List.of(List.of("exec format error"), List.of("exec format error"))))
+                .contains("exec format error");
+        assertThat(ExitReason.ofService(List.of(
+                        "trace[2] transaction", "etcd.service: Main process exited, code=killed, status=9/KILL")))
+                .isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.jangada.kube.cluster.client.Timeouts;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +61,37 @@ public final class LiveCluster {
         return open(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience));
     }
 
+    /**
+     * Connects to the API server of the kubeconfig or, if it is down, to the first one that answers on a control plane node. See {@link
+     * LiveSource#replacedServer}.
+     *
+     * @param addresses IP addresses or host names of the control plane nodes
+     * @param headStart how long only the server of the kubeconfig is tried; the others then have twice as long
+     * @param patience how long to retry a server that fails or does not answer
+     * @param waiting as for {@link #open(KubeconfigContext, Consumer)}
+     * @throws Problem that of the kubeconfig's server, if no server answers
+     */
+    public static LiveSource openAny(
+            KubeconfigContext access,
+            List<String> addresses,
+            Duration headStart,
+            Duration patience,
+            Consumer<Problem> waiting) {
+        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience))
+                .open(addresses, headStart, waiting);
+    }
+
+    /**
+     * Connects to a given API server with the credentials and the CA of the kubeconfig.
+     *
+     * @param patience how long to retry a server that fails or does not answer
+     * @throws Problem if it does not answer, or is not a server of that cluster
+     */
+    public static LiveSource openAt(KubeconfigContext access, URI server, Duration patience) {
+        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience))
+                .openAt(server, waiting -> {});
+    }
+
     static LiveSource open(KubeconfigContext access, Environment environment, Timeouts timeouts) {
         return open(access, environment, timeouts, waiting -> {});
     }
@@ -67,6 +99,16 @@ public final class LiveCluster {
     static LiveSource open(
             KubeconfigContext access, Environment environment, Timeouts timeouts, Consumer<Problem> waiting) {
         Kubeconfig kubeconfig = Kubeconfig.load(access.kubeconfig(), access.context(), environment);
+        return open(access, kubeconfig, Optional.empty(), environment, timeouts, waiting);
+    }
+
+    static LiveSource open(
+            KubeconfigContext access,
+            Kubeconfig kubeconfig,
+            Optional<String> replacedServer,
+            Environment environment,
+            Timeouts timeouts,
+            Consumer<Problem> waiting) {
         ApiClient api = ApiClient.of(kubeconfig, environment, timeouts, waiting);
         try {
             Instant now = Instant.now();
@@ -91,7 +133,8 @@ public final class LiveCluster {
             // What a credential plugin gives is renewed by the plugin, and short-lived on purpose.
             Optional<Instant> certificateEnds =
                     kubeconfig.hasClientCertificate() ? api.problems().clientCertificateEnds() : Optional.empty();
-            return new LiveSource(api, provenance, discovered, kubeconfig.namespace(), warnings, certificateEnds);
+            return new LiveSource(
+                    api, provenance, discovered, kubeconfig.namespace(), warnings, certificateEnds, replacedServer);
         } catch (Throwable e) {
             api.close();
             throw e;

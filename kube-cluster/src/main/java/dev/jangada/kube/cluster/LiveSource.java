@@ -36,6 +36,7 @@ public final class LiveSource implements ObjectSource {
     private final String namespace;
     private final List<Problem> warnings;
     private final Optional<Instant> clientCertificateEnds;
+    private final Optional<String> replacedServer;
 
     LiveSource(
             ApiClient api,
@@ -43,7 +44,8 @@ public final class LiveSource implements ObjectSource {
             ServedKinds discovered,
             String namespace,
             List<Problem> warnings,
-            Optional<Instant> clientCertificateEnds) {
+            Optional<Instant> clientCertificateEnds,
+            Optional<String> replacedServer) {
         this.api = api;
         this.provenance = provenance;
         this.discovered = discovered;
@@ -57,6 +59,7 @@ public final class LiveSource implements ObjectSource {
         this.namespace = namespace;
         this.warnings = List.copyOf(warnings);
         this.clientCertificateEnds = clientCertificateEnds;
+        this.replacedServer = replacedServer;
     }
 
     @Override
@@ -98,6 +101,11 @@ public final class LiveSource implements ObjectSource {
     /** When the client certificate of the kubeconfig expires; empty for other credentials, and for a certificate that a plugin renews. */
     public Optional<Instant> clientCertificateEnds() {
         return clientCertificateEnds;
+    }
+
+    /** The server in the kubeconfig, if this source is connected to another one; {@link #provenance} names that one. */
+    public Optional<String> replacedServer() {
+        return replacedServer;
     }
 
     /** Warnings about the connection, for example that the server's certificate is not verified. */

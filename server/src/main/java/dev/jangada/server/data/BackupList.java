@@ -5,6 +5,7 @@ import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.repository.Repository;
 import java.util.ArrayList;
@@ -19,8 +20,14 @@ import java.util.Optional;
  * @param backups the newest first
  * @param evidence what was done with backups, also with those that were removed since, the oldest first
  * @param damaged how many snapshot documents cannot be read, each of which may be a backup
+ * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
  */
-public record BackupList(String location, List<ListedBackup> backups, List<EvidenceEntry> evidence, int damaged) {
+public record BackupList(
+        String location,
+        List<ListedBackup> backups,
+        List<EvidenceEntry> evidence,
+        int damaged,
+        Optional<ClusterChange> clusterChange) {
 
     /** Copies the lists. */
     public BackupList {
@@ -44,7 +51,12 @@ public record BackupList(String location, List<ListedBackup> backups, List<Evide
                         known.bytes(backup),
                         time.isMisdated(backup.id(), backup.time())))
                 .toList();
-        return new BackupList(repository.location(), listed, index.entries(), damaged.size());
+        return new BackupList(
+                repository.location(),
+                listed,
+                index.entries(),
+                damaged.size(),
+                backups.clusterHistory(found).change());
     }
 
     /** The newest backup, complete or not; one with a wrong date does not count. */

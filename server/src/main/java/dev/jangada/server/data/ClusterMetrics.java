@@ -16,8 +16,11 @@ import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,7 @@ public final class ClusterMetrics {
             out.gauge("jangada_api_up", "Whether the API server answers.");
             out.sample(api.down().isEmpty() ? 1 : 0);
         });
+        status.ifPresent(known -> findings(out, known));
         if (data.hasRepository()) {
             Kept.Known<BackupList> backups = data.backups().since(data.recently(FRESH), PATIENCE);
             out.gauge("jangada_repository_up", "Whether the repository can be read.");
@@ -79,6 +83,18 @@ public final class ClusterMetrics {
         var all = new ArrayList<Headroom.Certificate>(headroom.certificates());
         all.addAll(certificates);
         HeadroomMetrics.add(new Headroom(all, headroom.databases()), out);
+    }
+
+    private static void findings(PrometheusText out, ClusterStatus status) {
+        out.gauge("jangada_status_findings", "How many findings of a kind jangada status has.");
+        status.findings().stream()
+                .collect(Collectors.groupingBy(
+                        finding -> List.of(
+                                finding.severity().name().toLowerCase(Locale.ROOT),
+                                finding.sentence().code()),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
+                .forEach((labels, count) -> out.sample(count, "severity", labels.getFirst(), "code", labels.getLast()));
     }
 
     private void backups(PrometheusText out, BackupList list) {

@@ -21,6 +21,7 @@ final class PartialStatus {
                 part.at(),
                 part.api().or(known::api),
                 part.etcd().or(known::etcd),
+                part.eventsEtcd().or(known::eventsEtcd),
                 part.hosts().or(known::hosts),
                 part.backups().or(known::backups),
                 certificates,

@@ -91,9 +91,13 @@ public final class Verifications implements AutoCloseable {
                 "jangada " + data.served().version());
         try (Repository direct = data.served().repository().openUncached()) {
             Verification result = verification.verify(direct, backup, data.clock(), job.read::addAndGet);
-            verification
-                    .storeEvidence(direct, result)
-                    .ifPresent(left -> LOGGER.log(System.Logger.Level.WARNING, left.getMessage()));
+            verification.storeEvidence(direct, result).ifPresent(warning -> {
+                LOGGER.log(System.Logger.Level.WARNING, warning.getMessage());
+                // The pages read the verdict from the repository, so an unrecorded one is shown as the job's error.
+                if (BackupVerification.isNotRecorded(warning)) {
+                    job.problem = result.valid() ? warning : result.findings().getFirst();
+                }
+            });
         } catch (Problem problem) {
             job.problem = problem;
         } catch (CancellationException closed) {

@@ -78,7 +78,7 @@ class NightTest {
                         .reversed())
                 .toList();
         return Night.of(
-                new BackupList("here", newestFirst, evidence, 0),
+                new BackupList("here", newestFirst, evidence, 0, Optional.empty()),
                 RECIFE,
                 TODAY,
                 Settings.DEFAULT.schedule(),
@@ -145,9 +145,9 @@ class NightTest {
         var whole = backup(TODAY.minusDays(2), BackupState.VERIFIED, Backup.COMPLETE);
         var partial = backup(TODAY.minusDays(1), BackupState.PARTIAL, Backup.INCOMPLETE);
         var limited = backup(TODAY, BackupState.VERIFIED, Backup.COMPLETE, "jangada-part=0123456789abcdef");
-        assertThat(new BackupList("here", List.of(limited, partial, whole), List.of(), 0).latest())
+        assertThat(new BackupList("here", List.of(limited, partial, whole), List.of(), 0, Optional.empty()).latest())
                 .hasValue(whole.backup());
-        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0).latest())
+        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, Optional.empty()).latest())
                 .hasValue(limited.backup());
     }
 
@@ -181,7 +181,8 @@ class NightTest {
                 usual.retryLock(),
                 usual.retryUnreachable(),
                 usual.timeout());
-        var list = new BackupList("here", List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)), List.of(), 0);
+        var list = new BackupList(
+                "here", List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)), List.of(), 0, Optional.empty());
         assertThat(Night.of(list, RECIFE, TODAY, weekly, Settings.DEFAULT.retention()))
                 .noneMatch(night -> night.state() == State.MISSING);
     }

@@ -37,6 +37,8 @@ tests:
         values: -8000000x36
       - series: jangada_backup_gaps{cluster="bad"}
         values: 2x36
+      - series: jangada_status_findings{cluster="bad",severity="degraded",code="cluster-changed"}
+        values: 1x36
       - series: jangada_repository_up{cluster="bad"}
         values: 0x36
       - series: jangada_certificate_expiry_timestamp_seconds{cluster="bad",certificate="node1"}
@@ -54,6 +56,8 @@ tests:
           - labels: '{alertname="JangadaRestoreNotTried"}'
             value: 1
           - labels: '{alertname="JangadaRepositoryUnreachable"}'
+            value: 1
+          - labels: '{alertname="JangadaOtherCluster"}'
             value: 1
           - labels: '{alertname="JangadaCertificateExpires"}'
             value: 1

@@ -2,9 +2,13 @@ package dev.jangada.sources.access;
 
 import dev.jangada.backup.etcd.WorkFolder;
 import dev.jangada.backup.read.EtcdReadOptions;
+import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.hosts.inventory.HostValue;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.client.Timeouts;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
@@ -13,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster that a user means, and how what its API server stored in etcd is decoded.
@@ -23,6 +28,9 @@ import java.util.Optional;
 public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
 
     private static final String LIVE = "live";
+
+    /** How long only the API server of the kubeconfig is tried. */
+    private static final Duration FAILOVER_DELAY = Duration.ofSeconds(8);
 
     /**
      * The kubeconfig and context of a running cluster.
@@ -53,6 +61,49 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
      */
     public LiveSource open(Duration patience) {
         return warned(LiveCluster.open(kubeAccess(LIVE, Optional.empty()), patience));
+    }
+
+    /**
+     * Connects to the API server of the kubeconfig or, if it is down, to the one on a control plane node. See {@link
+     * LiveSource#replacedServer}.
+     *
+     * @param hosts hosts of the cluster; only control plane nodes are tried
+     * @throws Problem as {@link #open(String, Optional)}
+     */
+    public LiveSource openAny(List<Host> hosts) {
+        return warned(LiveCluster.openAny(
+                kubeAccess(LIVE, Optional.empty()),
+                addresses(hosts),
+                FAILOVER_DELAY,
+                Timeouts.DEFAULT.total(),
+                user.notices()::waiting));
+    }
+
+    /**
+     * As {@link #openAny(List)}, to see how the cluster is now.
+     *
+     * @param patience how long to try again while a server does not answer
+     */
+    public LiveSource openAny(List<Host> hosts, Duration patience) {
+        return warned(LiveCluster.openAny(
+                kubeAccess(LIVE, Optional.empty()), addresses(hosts), patience.dividedBy(2), patience, _ -> {}));
+    }
+
+    private static List<String> addresses(List<Host> hosts) {
+        return hosts.stream()
+                .filter(host -> host.roles().contains(HostRole.CONTROL_PLANE))
+                .flatMap(host -> Stream.of(Optional.of(host.address()), known(host.accessIp()), known(host.ip())))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> known(HostValue address) {
+        try {
+            return address.get();
+        } catch (Problem onlyAnsibleKnows) {
+            return Optional.empty();
+        }
     }
 
     private LiveSource warned(LiveSource cluster) {

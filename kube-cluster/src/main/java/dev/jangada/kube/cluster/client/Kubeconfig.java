@@ -12,6 +12,7 @@ import dev.jangada.problem.Problem;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -274,6 +275,28 @@ public record Kubeconfig(String contextName, Entry context, Entry cluster, Entry
     /** This context without credentials. */
     Kubeconfig withoutCredentials() {
         return new Kubeconfig(contextName, context, cluster, new Entry(Json.object(), user.file()));
+    }
+
+    /**
+     * The same context with another server.
+     *
+     * @param serverName the name to expect in its certificate; empty for the host of its address
+     */
+    public Kubeconfig at(URI server, String serverName) {
+        ObjectNode fields = cluster.value().deepCopy();
+        fields.put("server", server.toString()).put("tls-server-name", serverName);
+        return new Kubeconfig(contextName, context, new Entry(fields, cluster.file()), user);
+    }
+
+    /** Whether servers are verified with a CA that the kubeconfig names, so that only servers of its cluster are accepted. */
+    public boolean verifiesWithOwnCa() {
+        return !insecure()
+                && !(cluster.text("certificate-authority") + cluster.text("certificate-authority-data")).isEmpty();
+    }
+
+    /** Whether the user's credentials come from a credential plugin. */
+    public boolean hasCredentialPlugin() {
+        return user.value().path("exec").isObject() && !hasCredentials();
     }
 
     /** The namespace of the context. */

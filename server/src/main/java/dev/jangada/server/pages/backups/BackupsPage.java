@@ -16,6 +16,7 @@ import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.Night;
+import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageHandler;
@@ -79,7 +80,11 @@ record BackupsPage(ClusterData data) implements PageHandler {
         return Optional.of(Page.of(
                 title,
                 Section.BACKUPS,
-                head(headline(words, list), tag("p", timeline.summary(words)), damaged(words, list)),
+                head(
+                        headline(words, list),
+                        tag("p", timeline.summary(words)),
+                        damaged(words, list),
+                        FindingList.clusterChange(words, list.clusterChange())),
                 section(
                         "nights",
                         words.text(BackupsMessage.NIGHTS),

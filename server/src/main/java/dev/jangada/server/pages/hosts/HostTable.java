@@ -135,6 +135,9 @@ record HostTable(Words words, ClusterStatus status, boolean isWhole) {
         if (!hasEtcd) {
             return Html.all(NOTHING);
         }
+        if (status.etcd().stream().flatMap(etcd -> etcd.outsiders().stream()).anyMatch(one -> isOn(one, host))) {
+            return Mark.BAD.with(words.text(HostsPageMessage.NOT_A_MEMBER));
+        }
         Optional<EtcdMember> member = status.etcd().stream()
                 .map(EtcdStatus::members)
                 .flatMap(List::stream)
@@ -144,6 +147,9 @@ record HostTable(Words words, ClusterStatus status, boolean isWhole) {
             return isWhole
                     ? Mark.OPEN.with(words.text(HostsPageMessage.NOT_KNOWN))
                     : Mark.RUN.with(words.text(HostsPageMessage.ASKED));
+        }
+        if (status.etcd().filter(EtcdStatus::isUnknown).isPresent()) {
+            return Mark.OPEN.with(words.text(HostsPageMessage.NOT_KNOWN));
         }
         return member.get()
                 .status()

@@ -146,10 +146,13 @@ record HostsPage(ClusterData data, ClusterRuns runs) {
     }
 
     private static String etcd(Words words, EtcdStatus etcd) {
-        if (etcd.voters() == 0) {
+        if (etcd.isSplit()) {
+            return words.text(HostsPageMessage.ETCD_SPLIT);
+        }
+        if (etcd.voters() == 0 || etcd.isUnknown()) {
             return words.text(HostsPageMessage.ETCD_SILENT);
         }
-        int members = Math.max(etcd.voters(), etcd.members().size());
+        int members = etcd.size();
         if (etcd.running() < etcd.majority()) {
             return words.text(HostsPageMessage.ETCD_WITHOUT_MAJORITY, etcd.running(), members);
         }

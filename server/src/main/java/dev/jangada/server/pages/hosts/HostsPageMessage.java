@@ -15,6 +15,8 @@ enum HostsPageMessage implements Message {
     ETCD_UP,
     ETCD_WITHOUT_MAJORITY,
     ETCD_SILENT,
+    ETCD_SPLIT,
+    NOT_A_MEMBER,
     HEAD_HOST,
     HEAD_STATE,
     HEAD_ETCD,

@@ -13,6 +13,7 @@ import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.EtcdStatus;
 import dev.jangada.backup.status.HostStatus;
+import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
@@ -56,6 +57,7 @@ record Answers(Words words, ClusterStatus status, boolean isWhole, CommandHints 
         var facts = new ArrayList<Html>();
         status.api().ifPresent(api -> api(facts, api));
         status.etcd().ifPresent(etcd -> facts.add(fact(words.text(OverviewMessage.ETCD), etcd(etcd))));
+        status.eventsEtcd().ifPresent(etcd -> facts.add(fact(words.text(OverviewMessage.EVENTS_ETCD), etcd(etcd))));
         status.hosts()
                 .filter(hosts ->
                         !hosts.hosts().isEmpty() && hosts.hosts().stream().noneMatch(HostStatus::isAwaited))
@@ -71,7 +73,8 @@ record Answers(Words words, ClusterStatus status, boolean isWhole, CommandHints 
     }
 
     private Html health() {
-        if (status.api().filter(ApiStatus::isAsked).isEmpty() || !isWhole) {
+        boolean isKnown = status.api().filter(ApiStatus::isKnown).isPresent() || status.verdict() == OverallStatus.DOWN;
+        if (!isKnown || !isWhole) {
             return unknown();
         }
         Severity worst = status.findings().stream()
@@ -106,10 +109,7 @@ record Answers(Words words, ClusterStatus status, boolean isWhole, CommandHints 
         if (etcd.members().stream().noneMatch(member -> member.status().isPresent())) {
             return words.text(OverviewMessage.ETCD_SILENT);
         }
-        String members = words.text(
-                OverviewMessage.ETCD_FACT,
-                etcd.running(),
-                Math.max(etcd.voters(), etcd.members().size()));
+        String members = words.text(OverviewMessage.ETCD_FACT, etcd.running(), etcd.size());
         return etcd.members().stream()
                 .flatMap(member -> member.status().stream())
                 .max(Comparator.comparingLong(MemberStatus::dbSize))

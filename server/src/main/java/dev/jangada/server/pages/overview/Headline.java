@@ -24,7 +24,7 @@ final class Headline {
             return tag("h1.bad", Mark.BAD.icon(), " ", words.text(down(status)));
         }
         long open = attention(status);
-        boolean isKnown = status.api().filter(ApiStatus::isAsked).isPresent();
+        boolean isKnown = status.api().filter(ApiStatus::isKnown).isPresent();
         return tag(
                 "h1",
                 open == 0 ? Mark.OK.icon() : Mark.WARN.icon(),
@@ -45,7 +45,9 @@ final class Headline {
     private static OverviewMessage down(ClusterStatus status) {
         // etcd comes first: without it, neither the API server nor a node works.
         if (isDown(status, StatusFinding.Area.ETCD)) {
-            return OverviewMessage.DOWN_ETCD;
+            boolean hasLostMajority = status.findings().stream()
+                    .anyMatch(finding -> finding.sentence().code().equals("etcd-down"));
+            return hasLostMajority ? OverviewMessage.DOWN_ETCD : OverviewMessage.DOWN_ETCD_OTHER;
         }
         if (isDown(status, StatusFinding.Area.API)) {
             return OverviewMessage.DOWN_API;
@@ -66,6 +68,9 @@ final class Headline {
         BackupStatus known = backups.get();
         if (known.newest().isEmpty()) {
             return OverviewMessage.BACKUP_NONE;
+        }
+        if (known.clusterChange().isPresent()) {
+            return OverviewMessage.BACKUP_OTHER_CLUSTER;
         }
         if (!known.newest().get().complete() || known.complete().isEmpty()) {
             return OverviewMessage.BACKUP_PARTIAL;

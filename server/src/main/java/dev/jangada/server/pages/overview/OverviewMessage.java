@@ -81,5 +81,8 @@ enum OverviewMessage implements Message {
     FIRST_SCHEDULE,
     FIRST_SCHEDULE_HINT,
     DONE,
-    TO_DO
+    TO_DO,
+    BACKUP_OTHER_CLUSTER,
+    EVENTS_ETCD,
+    DOWN_ETCD_OTHER
 }

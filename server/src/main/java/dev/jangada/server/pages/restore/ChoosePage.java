@@ -14,10 +14,12 @@ import static dev.jangada.server.html.Html.tag;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.BackupState;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.NamespaceDifferences;
+import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
@@ -141,7 +143,8 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                 head(
                         RestoreStep.CHOOSE.among(words),
                         tag("h1", title),
-                        tag("p", words.text(RestorePageMessage.CHOOSE_HINT))),
+                        tag("p", words.text(RestorePageMessage.CHOOSE_HINT)),
+                        FindingList.clusterChange(words, known.value().flatMap(BackupList::clusterChange))),
                 isNothing
                         ? tag(
                                 "p.note.warn",

@@ -1,0 +1,138 @@
+package dev.jangada.backup.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.etcd.client.Member;
+import dev.jangada.hosts.facts.EtcdInstallation;
+import dev.jangada.hosts.facts.EtcdLayout;
+import dev.jangada.hosts.facts.EtcdParameter;
+import dev.jangada.hosts.facts.HostCertificate;
+import dev.jangada.hosts.facts.HostFacts;
+import dev.jangada.hosts.facts.HostService;
+import dev.jangada.hosts.facts.Memory;
+import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.hosts.facts.StaticPods;
+import dev.jangada.hosts.inventory.Become;
+import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.hosts.inventory.HostValue;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which cause is named for which state of a control plane node. {@code KubeadmStatusTest} does the same on real hosts. */
+class ControlPlaneFindingsTest {
+
+    private String kubelet = "active";
+    private String address = "10.0.0.1";
+    private List<StaticPod> pods = List.of();
+    private boolean hasEtcd = true;
+
+    private HostStatus host(String name) {
+        var etcd = new EtcdInstallation(
+                EtcdLayout.KUBEADM,
+                "/m/etcd.yaml",
+                List.of(
+                        new EtcdParameter("name", name, ""),
+                        new EtcdParameter("listen-peer-urls", "https://10.0.0.1:2380", "")),
+                Optional.empty());
+        return HostStatus.of(
+                new Host(
+                        name,
+                        name,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        HostValue.NONE,
+                        Become.ROOT,
+                        List.of(),
+                        Set.of(HostRole.CONTROL_PLANE, HostRole.ETCD),
+                        HostValue.NONE,
+                        HostValue.NONE,
+                        HostValue.NONE),
+                new HostFacts(
+                        "Debian",
+                        "6.1",
+                        Duration.ZERO,
+                        Optional.empty(),
+                        new Memory(0, 0),
+                        List.of(),
+                        List.of(
+                                new HostService("kubelet", kubelet, "", true, Optional.empty()),
+                                new HostService("containerd", "active", "", true, Optional.empty())),
+                        hasEtcd ? List.of(etcd) : List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        new StaticPods(pods, List.of()),
+                        List.of(),
+                        List.of(InetAddress.ofLiteral(address))));
+    }
+
+    private static List<String> codes(List<StatusFinding> findings) {
+        return findings.stream().map(finding -> finding.sentence().code()).toList();
+    }
+
+    private List<StatusFinding> findings() {
+        HostStatus host = host("cp1");
+        return ControlPlaneFindings.of(host.host(), host.facts().orElseThrow());
+    }
+
+    @Test
+    void causesComeBeforeTheirEffects() {
+        assertThat(findings()).isEmpty();
+        address = "10.0.0.2";
+        pods = List.of(new StaticPod(
+                StaticPod.API_SERVER,
+                List.of("/m/a.yaml", "/m/a.yaml.bak"),
+                Map.of(),
+                StaticPod.State.EXITED,
+                3,
+                Optional.of("Error: unknown flag")));
+        assertThat(codes(findings()))
+                .containsExactly("manifest-duplicate", "manifest-missing", "etcd-address-missing", "pod-exited");
+        assertThat(findings().getLast().sentence())
+                .hasMessageEndingWith("(3 restarts). Its log says: Error: unknown flag");
+        kubelet = "failed";
+        assertThat(codes(findings())).endsWith("host-service").doesNotContain("pod-exited");
+        pods = List.of();
+        assertThat(codes(findings())).containsExactly("host-reset");
+    }
+
+    private static List<String> membership(List<HostStatus> hosts, String... members) {
+        List<Member> listed = Stream.of(members)
+                .map(name -> new Member(1, name, List.of("https://" + name), List.of(), false))
+                .toList();
+        return codes(MembershipFindings.of(
+                new EtcdStatus(List.of(), listed, List.of(), listed.size(), Optional.empty(), List.of()),
+                new HostsStatus(hosts, 0, Optional.empty())));
+    }
+
+    @Test
+    void hostsAreNeverToldToJoinAMinority() {
+        List<HostStatus> hosts = List.of(host("cp1"), host("cp2"), host("cp3"));
+        assertThat(membership(hosts, "cp1", "cp2", "cp3")).isEmpty();
+        assertThat(membership(hosts, "cp1", "cp2")).containsExactly("host-not-a-member");
+        assertThat(membership(hosts, "cp1")).containsExactly("etcd-few-members");
+        hasEtcd = false;
+        assertThat(membership(List.of(hosts.getFirst(), host("cp2")), "cp1")).containsExactly("host-without-etcd");
+    }
+
+    @Test
+    void eachCertificateGetsTheAdviceOfItsIssuer() {
+        Map.of(
+                        "/etc/kubernetes/pki/etcd/peer.crt", StatusMessage.RENEW_KUBEADM,
+                        "/etc/kubernetes/admin.conf", StatusMessage.RENEW_KUBEADM,
+                        "/etc/kubernetes/kubelet.conf", StatusMessage.RENEW_KUBELET_CLIENT,
+                        "/var/lib/kubelet/pki/kubelet-client-current.pem", StatusMessage.RENEW_KUBELET_CLIENT,
+                        "/etc/ssl/etcd/ssl/member-node1.pem", StatusMessage.RENEW_KUBESPRAY_ETCD)
+                .forEach((file, advice) -> assertThat(CertificateAdvice.of(new HostCertificate(
+                                file, "", HostCertificate.Purpose.CLIENT, Instant.EPOCH, Instant.EPOCH)))
+                        .contains(advice));
+    }
+}
