@@ -11,6 +11,7 @@ import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.kubespray.validation.InventoryComparison;
 import dev.jangada.kubespray.validation.KubesprayValidation;
 import dev.jangada.kubespray.variable.KubesprayVariables;
+import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -35,7 +36,12 @@ final class OwnValidation {
             Passwords passwords,
             boolean withHosts) {
         Toolchain toolchain = options.toolchain(jangada, cluster.release());
-        List<Finding> differences = differences(cluster, inventory, toolchain, passwords);
+        List<Finding> differences;
+        try {
+            differences = differences(cluster, inventory, toolchain, passwords);
+        } catch (Problem unreadable) {
+            return List.of(KubesprayValidation.failed(unreadable));
+        }
         if (!differences.isEmpty()) {
             // Kubespray's checks could connect to hosts that the user does not expect.
             return differences;

@@ -93,12 +93,15 @@ public final class KubesprayValidation implements PlaybookListener {
         }
     }
 
+    /** The finding that the checks could not run, with a text or a problem as the reason. */
+    public static Finding failed(Object reason) {
+        return new Finding(
+                Severity.ERROR, Optional.empty(), LocalizedMessage.of(ValidationMessage.KUBESPRAY_FAILED, reason));
+    }
+
     private List<Finding> findings(int exit) {
         if (exit != 0 && failures.isEmpty()) {
-            return List.of(new Finding(
-                    Severity.ERROR,
-                    Optional.empty(),
-                    LocalizedMessage.of(ValidationMessage.KUBESPRAY_FAILED, lastLine)));
+            return List.of(failed(lastLine));
         }
         return failures.entrySet().stream()
                 .map(failure -> new Finding(

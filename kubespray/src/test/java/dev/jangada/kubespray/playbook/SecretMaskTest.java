@@ -56,6 +56,13 @@ class SecretMaskTest {
     }
 
     @Test
+    void credentialsInUrlsAndKubeadmsCertificateKeyAreHidden() throws IOException {
+        String key = "0123456789abcdef".repeat(4);
+        assertThat(mask().hide("https://ana:Planted@mirror/runc?X-Amz-Signature=Planted&a=1 certificate key:\n" + key))
+                .isEqualTo("https://********@mirror/runc?X-Amz-Signature=********&a=1 certificate key:\n********");
+    }
+
+    @Test
     void theNameOfATaskStaysReadable() throws IOException {
         assertThat(mask().hideInName("Write secrets for encrypting secret data at rest with hunter22"))
                 .isEqualTo("Write secrets for encrypting secret data at rest with ********");
