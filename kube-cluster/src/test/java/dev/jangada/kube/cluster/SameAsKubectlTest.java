@@ -189,7 +189,7 @@ class SameAsKubectlTest {
             """;
 
     static Stream<Row> rows() {
-        return Stream.of(users(), files(), proxies(), preferences()).flatMap(rows -> rows);
+        return Stream.of(users(), files(), proxies()).flatMap(rows -> rows);
     }
 
     private static Stream<Row> users() {
@@ -282,19 +282,27 @@ class SameAsKubectlTest {
                 user("token: abc").in("HTTPS_PROXY", "http://127.0.0.1:$HTTP_PORT"));
     }
 
+    static Stream<Row> allowingPreferences() {
+        return preferences(
+                "credentialPluginPolicy: AllowAll",
+                "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: $PLUGIN}]",
+                "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{name: $PLUGIN}]",
+                "aliases: []");
+    }
+
+    static Stream<Row> denyingPreferences() {
+        return preferences(
+                "credentialPluginPolicy: DenyAll",
+                "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: plugin}]",
+                "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: /bin/true}]",
+                "credentialPluginPolicy: Allowlist",
+                "credentialPluginPolicy: Never",
+                "credentialPluginAllowlist: [{command: /bin/true}]");
+    }
+
     /** What kubectl's preferences say of credential plugins. */
-    private static Stream<Row> preferences() {
-        return Stream.of(
-                        "credentialPluginPolicy: DenyAll",
-                        "credentialPluginPolicy: AllowAll",
-                        "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: $PLUGIN}]",
-                        "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{name: $PLUGIN}]",
-                        "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: plugin}]",
-                        "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: /bin/true}]",
-                        "credentialPluginPolicy: Allowlist",
-                        "credentialPluginPolicy: Never",
-                        "credentialPluginAllowlist: [{command: /bin/true}]",
-                        "aliases: []")
+    private static Stream<Row> preferences(String... texts) {
+        return Stream.of(texts)
                 .map(text -> "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n" + text)
                 .flatMap(text -> Stream.of(
                         user("$EXEC").with("kuberc", text).named(text),
@@ -318,8 +326,32 @@ class SameAsKubectlTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource({"rows", "allowingPreferences"})
     void bothAskTheSame(Row row) throws IOException {
+        Map<String, String> variables = write(row);
+        String refusal = kubectl(variables, List.of());
+        Optional<Seen> kubectl = seen();
+        String problem = jangada(new Environment(variables));
+        Optional<Seen> jangada = seen();
+        assertThat(jangada).as("kubectl: %s%nJangada: %s", refusal, problem).isEqualTo(kubectl);
+    }
+
+    @ParameterizedTest
+    @MethodSource("denyingPreferences")
+    void aPluginThatThePreferencesDenyIsNotRun(Row row) throws IOException {
+        Map<String, String> variables = write(row);
+        assertThat(jangada(new Environment(variables))).contains("is not run");
+        assertThat(folder.resolve("plugin.ran")).doesNotExist();
+        assertThat(seen()).isEmpty();
+        // kubectl 1.34 does not know these preferences.
+        if (Parts.kubernetesMinor() >= 36) {
+            String refusal = kubectl(variables, List.of());
+            assertThat(seen()).as(refusal).isEmpty();
+        }
+    }
+
+    /** Writes the files of a row to a new home directory, and returns the environment for it. */
+    private static Map<String, String> write(Row row) throws IOException {
         Path home = Files.createTempDirectory(folder, "home");
         Path kube = Files.createDirectory(home.resolve(".kube"));
         for (Map.Entry<String, String> file : row.files().entrySet()) {
@@ -328,12 +360,7 @@ class SameAsKubectlTest {
         }
         var variables = new TreeMap<>(Map.of("HOME", home.toString(), "PATH", System.getenv("PATH")));
         row.variables().forEach((name, value) -> variables.put(name, filled(value, kube)));
-
-        String refusal = kubectl(variables, List.of());
-        Optional<Seen> kubectl = seen();
-        String problem = jangada(new Environment(variables));
-        Optional<Seen> jangada = seen();
-        assertThat(jangada).as("kubectl: %s%nJangada: %s", refusal, problem).isEqualTo(kubectl);
+        return variables;
     }
 
     /** kubectl knows only one place for the token of a Pod; it gets a file system of its own there. */
