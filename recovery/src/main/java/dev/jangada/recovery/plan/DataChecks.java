@@ -27,6 +27,9 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
                         host.member().orElseThrow().noAnswer().orElseThrow());
             }
         }
+        if (diagnosis.isTooSlow()) {
+            notes.add(!choices.namesData(), PlanMessage.READS_FAIL);
+        }
         for (HostSurvey host : diagnosis.members()) {
             MemberData data = host.data();
             if (diagnosis.isEmptyCluster(host)) {
@@ -91,6 +94,7 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
         for (HostSurvey host : replaced) {
             PlanMessage conflict = switch (DataRelation.of(host, replacement)) {
                 case CONTAINED -> null;
+ case BEFORE_RECOVERY -> PlanMessage.BEFORE_RECOVERY;
                 case OTHER_CLUSTER -> PlanMessage.OTHER_CLUSTER;
                 case OTHER_HISTORY -> PlanMessage.OTHER_HISTORY;
                 case NEWER -> PlanMessage.NEWER_DATA;
@@ -98,7 +102,7 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
             };
             if (conflict != null) {
                 notes.add(
-                        !choices.allowsReplacing(host.name()),
+                        conflict != PlanMessage.BEFORE_RECOVERY && !choices.allowsReplacing(host.name()),
                         conflict,
                         host.name(),
                         describe(host.data()),
@@ -133,7 +137,7 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
     List<String> checkReplaced(ChosenSource source) {
         source.doubt().ifPresent(why -> notes.add(source.isLatest(), PlanMessage.DOUBTFUL_BACKUP, why));
         List<HostSurvey> withData = diagnosis.members().stream()
-                .filter(host -> host.data().content().isPresent() && !diagnosis.isEmptyCluster(host))
+                .filter(host -> host.data().content().isPresent())
                 .toList();
         List<HostSurvey> others =
                 withData.stream().filter(host -> isOtherCluster(host, source)).toList();
@@ -141,6 +145,7 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
             // Hosts that were reinstalled after the backup are what a backup is for. An older cluster means that the
             // backup is not its own.
             boolean isOlderThanBackup = others.stream()
+                    .filter(host -> !diagnosis.isEmptyCluster(host))
                     .map(host -> host.data().cluster().orElseThrow().created())
                     .anyMatch(
                             created -> source.taken().filter(created::isBefore).isPresent());

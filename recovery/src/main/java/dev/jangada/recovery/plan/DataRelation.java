@@ -7,10 +7,12 @@ import dev.jangada.recovery.survey.MemberData.Content;
 import dev.jangada.recovery.survey.MemberData.Log;
 import java.util.Optional;
 
-/** How the data of a host relates to the data that would replace it. Only {@link #CONTAINED} data is set aside without the user's choice. */
+/** How the data of a host relates to the data that would replace it. Only the first two kinds are set aside without the user's choice. */
 enum DataRelation {
     /** The replacement has every committed change of it. */
     CONTAINED,
+    /** It is from before a recovery that its host missed. That recovery may have gone back to older data, so it is kept. */
+    BEFORE_RECOVERY,
     /** It belongs to another Kubernetes cluster. */
     OTHER_CLUSTER,
     /** It belongs to another etcd cluster, for example one that was restored by hand, so each may have changes that the other lacks. */
@@ -53,7 +55,7 @@ enum DataRelation {
             return OTHER_HISTORY;
         }
         if (content.isPresent() && kept.revision() - revision >= RECOVERY_REVISION_GAP) {
-            return CONTAINED;
+            return BEFORE_RECOVERY;
         }
         if (own.log().filter(log -> log.clusterId() != keptLog.clusterId()).isPresent()) {
             return OTHER_HISTORY;

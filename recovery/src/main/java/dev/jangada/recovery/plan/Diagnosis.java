@@ -114,7 +114,7 @@ final class Diagnosis {
         return survey.hosts().stream().anyMatch(any -> any.runtime().usesKubeadm())
                 && host.data()
                         .content()
-                        .filter(content -> !content.hasKubeadmConfig())
+                        .filter(content -> !content.hasKubeadmObjects())
                         .filter(content -> content.cluster().isPresent() || content.revision() <= 1)
                         .isPresent();
     }
@@ -162,6 +162,12 @@ final class Diagnosis {
         return (running + unsurveyed().size()) * 2 > content(host).voters().size();
     }
 
+    /** Whether a majority of the members knows a leader, although none has completed a read. */
+    boolean isTooSlow() {
+        long withLeader = members.stream().filter(host -> state(host) == MemberState.HAS_LEADER).count();
+        return !hasQuorum() && withLeader * 2 > members.size() + unsurveyed().size();
+    }
+
     /** What has happened, if the real cluster has no quorum as far as is known. */
     RecoveryCase caseWithoutQuorum() {
         long running = members.stream()
@@ -170,7 +176,7 @@ final class Diagnosis {
         int unsurveyed = unsurveyed().size();
         long all =
                 survey.hosts().stream().filter(host -> host.is(HostRole.ETCD)).count();
-        boolean mayHaveQuorum = !unanswered().isEmpty() || unsurveyed > 0 && (running + unsurveyed) * 2 > all;
+        boolean mayHaveQuorum = isTooSlow() || !unanswered().isEmpty() || unsurveyed > 0 && (running + unsurveyed) * 2 > all;
         boolean mayHaveData =
                 unsurveyed > 0 || members.stream().anyMatch(host -> host.data().condition() == Condition.UNCHECKED);
         if (!choices.namesData() && (mayHaveQuorum || reference.isEmpty() && mayHaveData)) {

@@ -114,6 +114,18 @@ public enum PlanMessage implements Message {
     KUBELET_EXPIRED,
     /** A member has newer data than the source: source, number of revisions, host. */
     OLDER_DATA,
+    /** A host has missed a recovery: host, description. */
+    BEFORE_RECOVERY,
+    /** A majority has a leader, but no read succeeds. */
+    READS_FAIL,
+    /** A member is listed with a loopback address: host, URL. */
+    LOCALHOST_PEER_URL,
+    /** The host that should rejoin is no etcd host: host. */
+    NO_ETCD_ROLE,
+    /** Stopping the member that should rejoin would lose the quorum: host, another host. */
+    NEEDED_FOR_QUORUM,
+    /** The data to copy exists only in a running process: host. */
+    ONLY_IN_MEMORY,
     /** Certificates of a host have expired: host, files. */
     EXPIRED,
     /** A certificate of etcd is not valid: host, reason. */

@@ -78,7 +78,7 @@ public final class Planner {
         List<HostSurvey> staying = diagnosis.serving().stream()
                 .filter(host -> !lost.contains(host))
                 .toList();
-        List<StaleMember> stale = memberList.staleMembers(reference, !lost.isEmpty());
+        List<StaleMember> stale = memberList.staleMembers(reference, lost);
         List<HostSurvey> events = lostEventsCluster();
         boolean hasWork = !lost.isEmpty() || !stale.isEmpty() || !events.isEmpty();
         boolean isComplete = survey.hosts().stream()
@@ -101,6 +101,7 @@ public final class Planner {
                     PlanNotes.names(lost),
                     lost.getFirst().name());
         }
+        choices.joining().ifPresent(name -> checkRejoin(name, reference, staying));
         if (!hasWork && !diagnosis.unsurveyed().isEmpty()) {
             notes.obstacle(PlanMessage.MAJORITY_UP);
         }
@@ -122,6 +123,16 @@ public final class Planner {
                 .withSupersededHosts(superseded);
     }
 
+    private void checkRejoin(String name, HostSurvey reference, List<HostSurvey> staying) {
+        if (present.stream().anyMatch(host -> host.name().equals(name) && !host.is(HostRole.ETCD))) {
+            notes.obstacle(PlanMessage.NO_ETCD_ROLE, name);
+        }
+        if (staying.size() < diagnosis.serving().size()
+                && staying.size() * 2 <= reference.data().content().orElseThrow().voters().size()) {
+            notes.obstacle(PlanMessage.NEEDED_FOR_QUORUM, name, reference.name());
+        }
+    }
+
     /** The plan in which all members get new data directories, written from one host's data, a backup or a file. */
     private RecoveryPlan createNewCluster(RecoveryCase type) {
         List<HostSurvey> members = diagnosis.members();
@@ -137,6 +148,10 @@ public final class Planner {
                 .or(() -> survivor.map(host -> dataChecks.checkReplaced(members, host, /* rejoins= */ false)))
                 .orElse(List.of());
         survivor.ifPresent(memberList::checkAllAreListed);
+        // Stopping it would destroy the data, unless a snapshot of it is the source.
+        survivor.filter(host -> size(host) == 0)
+                .filter(_ -> source.filter(chosen -> chosen.taken().isEmpty()).isEmpty())
+                .ifPresent(host -> notes.obstacle(PlanMessage.ONLY_IN_MEMORY, host.name()));
         long copy = survivor.map(Planner::size).orElse(0L);
         long size = source.map(ChosenSource::size).orElse(copy);
         boolean hasData = survivor.isPresent() || source.isPresent();

@@ -148,7 +148,7 @@ final class DataInspection {
         return file.bolt()
                 .read(() -> new Content(
                         value(file, ClusterIdentity.KEY).flatMap(ClusterIdentity::of),
-                        value(file, Content.KUBEADM_CONFIG).isPresent(),
+                        Content.KUBEADM_KEYS.stream().anyMatch(key -> value(file, key).isPresent()),
                         file.mvcc().currentRevision(),
                         file.highestRevision(),
                         ClusterRecords.of(file.bolt()).members().stream()

@@ -1,5 +1,6 @@
 package dev.jangada.recovery.survey;
 
+import java.util.stream.Stream;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -74,17 +75,28 @@ public record HostSurvey(
         return member.filter(etcd -> etcd.state() == MemberState.HEALTHY).isPresent();
     }
 
-    /** Whether a member list has an entry for it: with its peer URL or, if its etcd settings are unknown, with its name or address. */
+    /** Whether a member list has an entry for it. */
     public boolean isAmong(List<Member> entries) {
-        List<String> urls =
-                entries.stream().flatMap(entry -> entry.peerUrls().stream()).toList();
+        return entries.stream().anyMatch(this::isOwnerOf);
+    }
+
+    /** Whether an entry of a member list is its member: by peer URL or member name or, if its etcd settings are unknown, by name or address. */
+    public boolean isOwnerOf(Member entry) {
         if (member.isPresent()) {
-            return member.get().installation().peerUrls().stream().anyMatch(urls::contains);
+            // The list can spell the URL differently. A member publishes its name at every start.
+            return hasPeerUrlOf(entry)
+                    || member.get().installation().value("name").filter(entry.name()::equals).isPresent();
         }
-        return entries.stream().anyMatch(entry -> entry.name().equals(name))
-                || urls.stream()
-                        .map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+/?$", ""))
-                        .anyMatch(host -> host.equals(address) || host.equals(name));
+        return Stream.concat(
+                        Stream.of(entry.name()),
+                        entry.peerUrls().stream().map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+/?$", "")))
+                .anyMatch(host -> host.equals(address) || host.equals(name) || host.startsWith(name + "."));
+    }
+
+    /** Whether its etcd settings have a peer URL of an entry of a member list. */
+    public boolean hasPeerUrlOf(Member entry) {
+        return member.filter(etcd -> etcd.installation().peerUrls().stream().anyMatch(entry.peerUrls()::contains))
+                .isPresent();
     }
 
     /** Whether it has a role. */

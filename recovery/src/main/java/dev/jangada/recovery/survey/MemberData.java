@@ -37,20 +37,20 @@ public record MemberData(Condition condition, Optional<Problem> problem, Optiona
      * The content of a database.
      *
      * @param cluster the Kubernetes cluster that it belongs to; empty if it has no readable kube-system namespace
-     * @param hasKubeadmConfig whether it has the ConfigMap that kubeadm creates in every cluster that it installs
+     * @param hasKubeadmObjects whether it has any of the ConfigMaps that kubeadm creates in every cluster that it installs
      * @param revision the last revision that is known to be committed
      * @param highestRevision the highest revision that a client can have seen, if all log entries were committed
      * @param members the member list
      */
     public record Content(
             Optional<ClusterIdentity> cluster,
-            boolean hasKubeadmConfig,
+            boolean hasKubeadmObjects,
             long revision,
             long highestRevision,
             List<Member> members) {
 
-        /** The etcd key of kubeadm's ConfigMap. */
-        static final String KUBEADM_CONFIG = "/registry/configmaps/kube-system/kubeadm-config";
+        /** The etcd keys of kubeadm's ConfigMaps; an administrator may have deleted one of them. */
+        static final List<String> KUBEADM_KEYS = List.of("/registry/configmaps/kube-system/kubeadm-config", "/registry/configmaps/kube-system/kubelet-config", "/registry/configmaps/kube-public/cluster-info");
 
         /** Copies the member list. */
         public Content {

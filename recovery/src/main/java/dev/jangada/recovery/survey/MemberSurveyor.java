@@ -33,6 +33,9 @@ record MemberSurveyor(ConnectedHost host, EtcdInstallation etcd, MemberReport re
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
 
+    /** The codes of problems in which etcd has answered, as opposed to a timeout or a broken connection. */
+    private static final Set<String> REFUSALS = Set.of("not-permitted", "login-wanted", "refused-by-server");
+
     /** What a running member says about itself. */
     private record Answer(MemberState state, Set<Alarm.Kind> alarms, Content content, Log log) {}
 
@@ -85,7 +88,7 @@ record MemberSurveyor(ConnectedHost host, EtcdInstallation etcd, MemberReport re
                     status.alarms().stream().map(Alarm::kind).collect(Collectors.toSet()),
                     new Content(
                             value(connection, ClusterIdentity.KEY).flatMap(ClusterIdentity::of),
-                            value(connection, Content.KUBEADM_CONFIG).isPresent(),
+                            Content.KUBEADM_KEYS.stream().anyMatch(key -> value(connection, key).isPresent()),
                             revision,
                             revision,
                             members),
@@ -96,7 +99,10 @@ record MemberSurveyor(ConnectedHost host, EtcdInstallation etcd, MemberReport re
     private static Optional<byte[]> value(MemberConnection connection, String key) {
         try {
             return StoredKey.localValue(connection.client(), connection.endpoint(), key);
-        } catch (Problem refused) {
+        } catch (Problem problem) {
+            if (!REFUSALS.contains(problem.code())) {
+                throw problem;
+            }
             // etcd's authentication or the CORRUPT alarm. Data without an identity never passes for that of a known
             // cluster.
             return Optional.empty();

@@ -20,7 +20,9 @@ fi
   case $device,$options, in \#* | *,noauto,*) continue ;; esac
   mount=${mount%/}
   [ -n "$mount" ] || continue
-  case $1/ in "$mount"/*) mountpoint -q "$mount" || echo "unmounted $mount" ;; esac
+  for directory in "$1" "$2"; do
+    case $(readlink -m -- "$directory")/ in "$mount"/*) mountpoint -q "$mount" || echo "unmounted $mount" ;; esac
+  done
 done </etc/fstab
 # The names end with a date, so the last of each kind is the newest.
 last() { for copy; do [ ! -e "$copy" ] || echo "backup $copy"; done | tail -n 1; }

@@ -1,5 +1,6 @@
 package dev.jangada.recovery.plan;
 
+import dev.jangada.recovery.survey.MemberState;
 import static dev.jangada.recovery.plan.FakeHostState.REAL;
 import static dev.jangada.recovery.plan.FakeHostState.YOUNGER;
 import static dev.jangada.recovery.plan.FakeHostState.damaged;
@@ -95,8 +96,10 @@ class DataChecksTest {
             host.revision += 1_000_000_000;
             host.members = List.of(voter("a"));
         });
-        assertThat(plan(recovered, stopped("b", 1300), lost("c")).isExecutable())
-                .isTrue();
+        RecoveryPlan plan = plan(recovered, stopped("b", 1300), lost("c"));
+        assertThat(plan.isExecutable()).isTrue();
+        assertThat(warnings(plan)).containsExactly("before-recovery");
+        assertThat(plan.supersededHosts()).containsExactly("c");
         assertThat(obstacles(plan(recovered, healthy("b"), healthy("c"))))
                 .containsExactly("other-history", "other-history");
         assertThat(plan(rejoin("b"), recovered, healthy("b"), healthy("c")).members())
@@ -117,6 +120,22 @@ class DataChecksTest {
         assertThat(all.type()).isEqualTo(RecoveryCase.UNKNOWN);
         assertThat(obstacles(all)).containsExactly("cannot-ask", "cannot-ask", "cannot-ask");
         assertThat(all.steps()).isEmpty();
+    }
+
+    @Test
+    void anOverloadedClusterHasNotLostItsQuorum() {
+        Consumer<FakeHostState> slow = host -> host.state = MemberState.HAS_LEADER;
+        RecoveryPlan plan = plan(healthy("a").with(slow), healthy("b").with(slow), lost("c"));
+        assertThat(plan.type()).isEqualTo(RecoveryCase.UNKNOWN);
+        assertThat(obstacles(plan)).containsExactly("reads-fail");
+    }
+
+    @Test
+    void dataThatOnlyAProcessHasIsNotDestroyed() {
+        FakeHostState withoutFiles = healthy("a").with(host -> host.size = 0);
+        assertThat(obstacles(plan(using("a"), withoutFiles))).containsExactly("only-in-memory");
+        assertThat(obstacles(plan(using(backup(REAL, true, Optional.empty())), withoutFiles))).containsExactly("only-in-memory");
+        assertThat(plan(using(new ChosenSource("etcd:saved.db", 1234, 1234, 1, Optional.empty())), withoutFiles).isExecutable()).isTrue();
     }
 
     /** etcd serves no client after a restart until it has a quorum. */

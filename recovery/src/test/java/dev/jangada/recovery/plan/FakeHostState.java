@@ -50,7 +50,7 @@ final class FakeHostState {
     boolean isContentReadable = true;
     boolean isLogReadable = true;
     Optional<ClusterIdentity> cluster = Optional.of(REAL);
-    boolean hasKubeadmConfig = true;
+    boolean hasKubeadmObjects = true;
     long clusterId = 1;
     long revision;
     long uncommitted;
@@ -101,7 +101,7 @@ final class FakeHostState {
         return stopped(name, revision).with(host -> {
             host.state = MemberState.HEALTHY;
             host.cluster = Optional.of(YOUNGER);
-            host.hasKubeadmConfig = false;
+            host.hasKubeadmObjects = false;
             host.term = 2;
             host.members = List.of(voter(name));
         });
@@ -182,7 +182,7 @@ final class FakeHostState {
         return new MemberData(
                 condition,
                 condition == Condition.USABLE ? Optional.empty() : Optional.of(reason),
-                Optional.of(new Content(cluster, hasKubeadmConfig, revision, revision + uncommitted, list))
+                Optional.of(new Content(cluster, hasKubeadmObjects, revision, revision + uncommitted, list))
                         .filter(_ -> wasCopied && isContentReadable),
                 Optional.of(new Log(clusterId, new LogEnd(term, index + uncommitted)))
                         .filter(_ -> wasCopied && isLogReadable));
