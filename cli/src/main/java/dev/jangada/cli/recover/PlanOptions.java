@@ -116,7 +116,8 @@ final class PlanOptions {
                         Optional.empty(),
                         hosts.all().stream()
                                 .map(Host::name)
-                                .filter(other -> !other.equals(name) && hosts.problem(other).isPresent())
+                                .filter(other -> !other.equals(name)
+                                        && hosts.problem(other).isPresent())
                                 .collect(Collectors.toSet()),
                         Optional.of(name)),
                 ClusterPki.NONE);

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.TestObjects;
+import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.Layout;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Disasters in which the obvious plan is harmful, on hosts that the real kubeadm installed. Each test leaves the cluster working. */
 @Tag("lab")
@@ -50,7 +54,11 @@ class KubeadmDisastersTest {
 
     /** kubeadm gives the first node an --initial-cluster with itself alone, so without data it starts a new, healthy cluster. */
     @Test
-    void anEmptyClusterDoesNotReplaceTheOnlyRealData() {
+    void anEmptyClusterDoesNotReplaceTheOnlyRealData(@TempDir Path folder) throws IOException {
+        String inventory = cluster.inventory().toString();
+        BackupFixture backups = BackupFixture.onDirectory(folder, cluster.kubeconfig());
+        backups.init();
+        backups.must("backup", "create", "--inventory", inventory);
         cluster.all(host -> host.shell(STOP));
         var _ = cluster.host("node2").shell("rm -r /var/lib/etcd/member");
         var _ = cluster.host("node1").shell("rm -r /var/lib/etcd/member; systemctl start kubelet");
@@ -65,6 +73,14 @@ class KubeadmDisastersTest {
                 .doesNotContain("--from host:node1");
         assertThat(recover("rejoin", "node3", "--yes").code()).isEqualTo(5);
         assertThat(checksum("node3")).isEqualTo(before);
+
+        // The nightly backup has meanwhile stored the empty cluster.
+        CliResult nightly = backups.run("backup", "create", "--inventory", inventory);
+        CliResult latest = backups.run("recover", "plan", "--from", "backup:latest", "--inventory", inventory);
+        System.out.println(nightly.out() + nightly.err() + latest.out() + latest.err());
+        assertThat(nightly.err()).contains("The last backup from before the change");
+        assertThat(latest.code()).as(latest.out()).isEqualTo(5);
+        assertThat(latest.out()).contains("is from an empty or another cluster than the backups before it");
 
         assertRecovers("--from", "host:node3");
     }

@@ -94,7 +94,7 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
         for (HostSurvey host : replaced) {
             PlanMessage conflict = switch (DataRelation.of(host, replacement)) {
                 case CONTAINED -> null;
- case BEFORE_RECOVERY -> PlanMessage.BEFORE_RECOVERY;
+                case BEFORE_RECOVERY -> PlanMessage.BEFORE_RECOVERY;
                 case OTHER_CLUSTER -> PlanMessage.OTHER_CLUSTER;
                 case OTHER_HISTORY -> PlanMessage.OTHER_HISTORY;
                 case NEWER -> PlanMessage.NEWER_DATA;
@@ -135,7 +135,9 @@ record DataChecks(Diagnosis diagnosis, Choices choices, PlanNotes notes) {
      * @return the hosts without any data to lose
      */
     List<String> checkReplaced(ChosenSource source) {
-        source.doubt().ifPresent(why -> notes.add(source.isLatest(), PlanMessage.DOUBTFUL_BACKUP, why));
+        source.lastOfEarlierCluster()
+                .ifPresent(
+                        earlier -> notes.add(source.isLatest(), PlanMessage.DOUBTFUL_BACKUP, source.label(), earlier));
         List<HostSurvey> withData = diagnosis.members().stream()
                 .filter(host -> host.data().content().isPresent())
                 .toList();

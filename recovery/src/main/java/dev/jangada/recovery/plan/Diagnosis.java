@@ -164,7 +164,9 @@ final class Diagnosis {
 
     /** Whether a majority of the members knows a leader, although none has completed a read. */
     boolean isTooSlow() {
-        long withLeader = members.stream().filter(host -> state(host) == MemberState.HAS_LEADER).count();
+        long withLeader = members.stream()
+                .filter(host -> state(host) == MemberState.HAS_LEADER)
+                .count();
         return !hasQuorum() && withLeader * 2 > members.size() + unsurveyed().size();
     }
 
@@ -176,7 +178,8 @@ final class Diagnosis {
         int unsurveyed = unsurveyed().size();
         long all =
                 survey.hosts().stream().filter(host -> host.is(HostRole.ETCD)).count();
-        boolean mayHaveQuorum = isTooSlow() || !unanswered().isEmpty() || unsurveyed > 0 && (running + unsurveyed) * 2 > all;
+        boolean mayHaveQuorum =
+                isTooSlow() || !unanswered().isEmpty() || unsurveyed > 0 && (running + unsurveyed) * 2 > all;
         boolean mayHaveData =
                 unsurveyed > 0 || members.stream().anyMatch(host -> host.data().condition() == Condition.UNCHECKED);
         if (!choices.namesData() && (mayHaveQuorum || reference.isEmpty() && mayHaveData)) {

@@ -1,7 +1,7 @@
 package dev.jangada.recovery.plan;
 
-import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.etcd.client.Member;
+import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.recovery.survey.HostSurvey;
 import dev.jangada.recovery.survey.Survey;
 import java.util.ArrayList;
@@ -24,9 +24,14 @@ record MemberListChecks(Survey survey, Choices choices, PlanNotes notes) {
             if (entry.learner() || entry.name().isEmpty() && host.isEmpty()) {
                 notes.warning(PlanMessage.LEFTOVER_MEMBER, entry.hexId(), urls(entry));
             } else if (host.isEmpty()) {
-                notes.add(!joining.isEmpty() && choices.joining().isEmpty(), PlanMessage.UNLISTED_MEMBER, entry.name(), urls(entry));
+                notes.add(
+                        !joining.isEmpty() && choices.joining().isEmpty(),
+                        PlanMessage.UNLISTED_MEMBER,
+                        entry.name(),
+                        urls(entry));
                 continue;
-            } else if (choices.joining().isEmpty() && choices.gone().contains(host.get().name())) {
+            } else if (choices.joining().isEmpty()
+                    && choices.gone().contains(host.get().name())) {
                 // For "rejoin", a host that is only switched off counts as gone, and must keep its place.
                 notes.warning(PlanMessage.GONE_MEMBER, host.get().name(), urls(entry));
             } else if (!joining.contains(host.get())) {
@@ -62,7 +67,8 @@ record MemberListChecks(Survey survey, Choices choices, PlanNotes notes) {
     private Optional<HostSurvey> hostOf(Member entry, List<Member> entries) {
         List<Member> left = unmatched(entries);
         List<HostSurvey> gone = survey.hosts().stream()
-                .filter(host -> host.is(HostRole.ETCD) && choices.gone().contains(host.name()) && !host.isAmong(entries))
+                .filter(host ->
+                        host.is(HostRole.ETCD) && choices.gone().contains(host.name()) && !host.isAmong(entries))
                 .toList();
         return left.contains(entry) && left.size() == gone.size()
                 ? Optional.of(gone.get(left.indexOf(entry)))

@@ -78,7 +78,7 @@ public enum PlanMessage implements Message {
     SOURCE_OF_OTHER_CLUSTER,
     /** The latest backup is of another cluster than an older one on the hosts: source, hosts, description. */
     LATEST_OF_OTHER_CLUSTER,
-    /** The backup is of another cluster than the ones before it: reason with the way forward. */
+    /** The backup is of another cluster than the ones before it: the backup, the last one before. */
     DOUBTFUL_BACKUP,
     /** A learner or a member that never started is removed: ID, peer URLs. */
     LEFTOVER_MEMBER,

@@ -128,7 +128,8 @@ public final class Planner {
             notes.obstacle(PlanMessage.NO_ETCD_ROLE, name);
         }
         if (staying.size() < diagnosis.serving().size()
-                && staying.size() * 2 <= reference.data().content().orElseThrow().voters().size()) {
+                && staying.size() * 2
+                        <= reference.data().content().orElseThrow().voters().size()) {
             notes.obstacle(PlanMessage.NEEDED_FOR_QUORUM, name, reference.name());
         }
     }

@@ -1,6 +1,5 @@
 package dev.jangada.recovery.source;
 
-import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,7 +13,7 @@ import java.util.Optional;
  * @param clusterUid the UID of its kube-system namespace, if known
  * @param taken when it was taken, if it is a backup
  * @param isLatest whether the user asked for the latest backup instead of naming this one
- * @param doubt why it may be a backup of the wrong cluster
+ * @param lastOfEarlierCluster if it is from an empty or another cluster than the backups before it, the last of those
  */
 public record ChosenSource(
         String name,
@@ -24,7 +23,7 @@ public record ChosenSource(
         Optional<String> clusterUid,
         Optional<Instant> taken,
         boolean isLatest,
-        Optional<Problem> doubt) {
+        Optional<String> lastOfEarlierCluster) {
 
     /** A file. */
     public ChosenSource(String name, long revision, long newestRevision, long size, Optional<String> clusterUid) {

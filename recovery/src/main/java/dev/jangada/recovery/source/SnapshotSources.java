@@ -94,7 +94,8 @@ public record SnapshotSources(Supplier<Repository> repository, BackupFinder find
                     backups.manifest(backup).clusterUid(),
                     Optional.of(backup.time()),
                     name.id().equals(Backups.LATEST),
-                    Optional.empty());
+                    backups.clusterChange(backup)
+                            .map(change -> change.lastBefore().getFirst().sourceName()));
         }
     }
 

@@ -148,7 +148,8 @@ final class DataInspection {
         return file.bolt()
                 .read(() -> new Content(
                         value(file, ClusterIdentity.KEY).flatMap(ClusterIdentity::of),
-                        Content.KUBEADM_KEYS.stream().anyMatch(key -> value(file, key).isPresent()),
+                        Content.KUBEADM_KEYS.stream()
+                                .anyMatch(key -> value(file, key).isPresent()),
                         file.mvcc().currentRevision(),
                         file.highestRevision(),
                         ClusterRecords.of(file.bolt()).members().stream()

@@ -1,6 +1,5 @@
 package dev.jangada.recovery.survey;
 
-import java.util.stream.Stream;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What was found on a host.
@@ -85,7 +85,11 @@ public record HostSurvey(
         if (member.isPresent()) {
             // The list can spell the URL differently. A member publishes its name at every start.
             return hasPeerUrlOf(entry)
-                    || member.get().installation().value("name").filter(entry.name()::equals).isPresent();
+                    || member.get()
+                            .installation()
+                            .value("name")
+                            .filter(entry.name()::equals)
+                            .isPresent();
         }
         return Stream.concat(
                         Stream.of(entry.name()),

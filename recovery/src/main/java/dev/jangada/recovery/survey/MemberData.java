@@ -50,7 +50,10 @@ public record MemberData(Condition condition, Optional<Problem> problem, Optiona
             List<Member> members) {
 
         /** The etcd keys of kubeadm's ConfigMaps; an administrator may have deleted one of them. */
-        static final List<String> KUBEADM_KEYS = List.of("/registry/configmaps/kube-system/kubeadm-config", "/registry/configmaps/kube-system/kubelet-config", "/registry/configmaps/kube-public/cluster-info");
+        static final List<String> KUBEADM_KEYS = List.of(
+                "/registry/configmaps/kube-system/kubeadm-config",
+                "/registry/configmaps/kube-system/kubelet-config",
+                "/registry/configmaps/kube-public/cluster-info");
 
         /** Copies the member list. */
         public Content {

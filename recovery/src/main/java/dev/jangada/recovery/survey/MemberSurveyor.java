@@ -88,7 +88,8 @@ record MemberSurveyor(ConnectedHost host, EtcdInstallation etcd, MemberReport re
                     status.alarms().stream().map(Alarm::kind).collect(Collectors.toSet()),
                     new Content(
                             value(connection, ClusterIdentity.KEY).flatMap(ClusterIdentity::of),
-                            Content.KUBEADM_KEYS.stream().anyMatch(key -> value(connection, key).isPresent()),
+                            Content.KUBEADM_KEYS.stream()
+                                    .anyMatch(key -> value(connection, key).isPresent()),
                             revision,
                             revision,
                             members),

@@ -1,6 +1,5 @@
 package dev.jangada.recovery.plan;
 
-import dev.jangada.recovery.survey.MemberState;
 import static dev.jangada.recovery.plan.FakeHostState.REAL;
 import static dev.jangada.recovery.plan.FakeHostState.YOUNGER;
 import static dev.jangada.recovery.plan.FakeHostState.damaged;
@@ -18,10 +17,9 @@ import static dev.jangada.recovery.plan.Plans.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.storage.ClusterIdentity;
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.recovery.survey.MemberData.Condition;
+import dev.jangada.recovery.survey.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -134,8 +132,11 @@ class DataChecksTest {
     void dataThatOnlyAProcessHasIsNotDestroyed() {
         FakeHostState withoutFiles = healthy("a").with(host -> host.size = 0);
         assertThat(obstacles(plan(using("a"), withoutFiles))).containsExactly("only-in-memory");
-        assertThat(obstacles(plan(using(backup(REAL, true, Optional.empty())), withoutFiles))).containsExactly("only-in-memory");
-        assertThat(plan(using(new ChosenSource("etcd:saved.db", 1234, 1234, 1, Optional.empty())), withoutFiles).isExecutable()).isTrue();
+        assertThat(obstacles(plan(using(backup(REAL, true, Optional.empty())), withoutFiles)))
+                .containsExactly("only-in-memory");
+        assertThat(plan(using(new ChosenSource("etcd:saved.db", 1234, 1234, 1, Optional.empty())), withoutFiles)
+                        .isExecutable())
+                .isTrue();
     }
 
     /** etcd serves no client after a restart until it has a quorum. */
@@ -171,7 +172,7 @@ class DataChecksTest {
         assertThat(obstacles(plan(using("b"), ahead))).containsExactly("no-data-on-host");
     }
 
-    private static ChosenSource backup(ClusterIdentity cluster, boolean isLatest, Optional<Problem> doubt) {
+    private static ChosenSource backup(ClusterIdentity cluster, boolean isLatest, Optional<String> earlier) {
         return new ChosenSource(
                 "backup:1234",
                 700,
@@ -180,7 +181,7 @@ class DataChecksTest {
                 Optional.of(cluster.uid()),
                 Optional.of(cluster.created().plus(Duration.ofDays(1))),
                 isLatest,
-                doubt);
+                earlier);
     }
 
     @Test
@@ -200,10 +201,10 @@ class DataChecksTest {
                         .isExecutable())
                 .isTrue();
 
-        var doubt = Optional.of(new Problem(ExitCode.REFUSED, PlanMessage.UNREADABLE));
-        assertThat(obstacles(plan(using(backup(YOUNGER, true, doubt)), lost("a"))))
+        var earlier = Optional.of("backup:5678");
+        assertThat(obstacles(plan(using(backup(YOUNGER, true, earlier)), lost("a"))))
                 .containsExactly("doubtful-backup");
-        assertThat(plan(using(backup(YOUNGER, false, doubt)), lost("a")).isExecutable())
+        assertThat(plan(using(backup(YOUNGER, false, earlier)), lost("a")).isExecutable())
                 .isTrue();
     }
 

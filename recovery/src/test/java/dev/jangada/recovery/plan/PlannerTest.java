@@ -99,9 +99,12 @@ class PlannerTest {
 
     @Test
     void rejoinNeverTakesTheQuorumAway() {
-        assertThat(obstacles(plan(rejoin("b", "c"), healthy("a"), healthy("b"), unreachable("c")))).containsExactly("needed-for-quorum");
-        assertThat(plan(rejoin("b"), healthy("a"), healthy("b"), healthy("c")).isExecutable()).isTrue();
-        assertThat(obstacles(plan(rejoin("c"), healthy("a"), healthy("b"), unreachable("c")))).contains("unreachable");
+        assertThat(obstacles(plan(rejoin("b", "c"), healthy("a"), healthy("b"), unreachable("c"))))
+                .containsExactly("needed-for-quorum");
+        assertThat(plan(rejoin("b"), healthy("a"), healthy("b"), healthy("c")).isExecutable())
+                .isTrue();
+        assertThat(obstacles(plan(rejoin("c"), healthy("a"), healthy("b"), unreachable("c"))))
+                .contains("unreachable");
     }
 
     private static Consumer<FakeHostState> listing(Member third) {
@@ -110,8 +113,14 @@ class PlannerTest {
 
     @Test
     void aMemberIsFoundHoweverTheListSpellsItsUrl() {
-        Consumer<FakeHostState> list = listing(new Member(9, "etcd-c", List.of("https://10.0.0.3:2380"), List.of(), false));
-        assertThat(plan(healthy("a").with(list), healthy("b").with(list), healthy("c").with(list)).type()).isEqualTo(RecoveryCase.HEALTHY);
+        Consumer<FakeHostState> list =
+                listing(new Member(9, "etcd-c", List.of("https://10.0.0.3:2380"), List.of(), false));
+        assertThat(plan(
+                                healthy("a").with(list),
+                                healthy("b").with(list),
+                                healthy("c").with(list))
+                        .type())
+                .isEqualTo(RecoveryCase.HEALTHY);
         for (RecoveryPlan plan : List.of(
                 plan(healthy("a").with(list), healthy("b").with(list), lost("c")),
                 plan(gone("c"), healthy("a").with(list), healthy("b").with(list), unreachable("c")))) {
@@ -123,9 +132,15 @@ class PlannerTest {
     /** Source: kubernetes/kubeadm#2071. */
     @Test
     void nobodyJoinsAMemberThatIsListedAsLocalhost() {
-        FakeHostState restored = healthy("a").with(host -> host.members = List.of(new Member(9, "etcd-a", List.of("http://localhost:2380"), List.of(), false)));
-        assertThat(plan(rejoin("b"), restored, lost("b"), lost("c")).obstacles()).singleElement().asString().contains("--from host:a");
-        assertThat(plan(using("a"), restored, lost("b"), lost("c")).isExecutable()).isTrue();
+        FakeHostState restored = healthy("a")
+                .with(host -> host.members =
+                        List.of(new Member(9, "etcd-a", List.of("http://localhost:2380"), List.of(), false)));
+        assertThat(plan(rejoin("b"), restored, lost("b"), lost("c")).obstacles())
+                .singleElement()
+                .asString()
+                .contains("--from host:a");
+        assertThat(plan(using("a"), restored, lost("b"), lost("c")).isExecutable())
+                .isTrue();
     }
 
     @Test
