@@ -21,6 +21,9 @@ import java.util.function.Consumer;
 /** Connects to running clusters. */
 public final class LiveCluster {
 
+    /** How long a server that fails or does not answer is retried, unless the caller chooses. */
+    public static final Duration DEFAULT_PATIENCE = Timeouts.DEFAULT.total();
+
     private LiveCluster() {}
 
     /**

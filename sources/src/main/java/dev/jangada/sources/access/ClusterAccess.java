@@ -8,7 +8,6 @@ import dev.jangada.hosts.inventory.HostValue;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.client.Timeouts;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
@@ -75,7 +74,7 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
                 kubeAccess(LIVE, Optional.empty()),
                 addresses(hosts),
                 FAILOVER_DELAY,
-                Timeouts.DEFAULT.total(),
+                LiveCluster.DEFAULT_PATIENCE,
                 user.notices()::waiting));
     }
 
