@@ -77,6 +77,7 @@ final class HostComparison {
         }
         present.values().stream()
                 .filter(file -> HostPath.isBelow(tree.path(), file.path()))
+                .filter(file -> !saved.isLeftOut(file.path()))
                 .forEach(file -> differences.put(
                         file.path(),
                         new FileDifference(file.path(), Optional.empty(), Optional.of(file), false, List.of())));

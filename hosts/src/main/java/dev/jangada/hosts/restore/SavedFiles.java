@@ -16,4 +16,9 @@ public interface SavedFiles {
 
     /** The content of a regular file. */
     Content content(HostFile file);
+
+    /** Whether a path is never saved, so that it is no difference if the host has it. */
+    default boolean isLeftOut(String path) {
+        return false;
+    }
 }
