@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 public final class HostCheck {
 
     private static final String SCRIPT = "check.sh";
+    private static final String MISSING = "missing ";
 
     /** Where a recovery keeps its journal, and the drop-ins that hold services. */
     private static final List<String> WRITTEN_DIRECTORIES = List.of("/var/lib", "/etc/systemd/system");
@@ -34,11 +35,13 @@ public final class HostCheck {
      */
     public static List<Problem> run(ConnectedHost host) {
         ConnectedHost root = host.asRoot();
-        String missing = root.output(script("programs"));
-        if (!missing.isEmpty()) {
+        List<String> lines = root.output(script("programs")).lines().toList();
+        if (!lines.stream().allMatch(line -> line.startsWith(MISSING))) {
+            return List.of(new Problem(ExitCode.FAILED, HostsMessage.DATA_CHANGED, host.name()));
+        }
+        if (!lines.isEmpty()) {
             // The other checks would fail for the same reason.
-            String names =
-                    CommandResult.printable(String.join(", ", missing.lines().toList()));
+            String names = CommandResult.printable(String.join(", ", lines).replace(MISSING, ""));
             return List.of(new Problem(ExitCode.FAILED, HostsMessage.PROGRAMS_MISSING, host.name(), names));
         }
         var problems = new ArrayList<Problem>();

@@ -63,7 +63,7 @@ final class SudoDialog {
         return words;
     }
 
-    /** Takes standard output, and returns what belongs to the command. PAM modules can print messages there. */
+    /** Takes standard output, and returns what belongs to the command. A wrapper script of {@code sudo} can print a banner there. */
     byte[] commandOutput(byte[] bytes) {
         return beforeOutput.map(greeting -> greeting.after(bytes, bytes.length)).orElse(bytes);
     }

@@ -350,8 +350,9 @@ class SudoTest {
         }
     }
 
+    /** sudo buffers the message until it exits, so it follows the command's output and cannot be dropped. */
     @Test
-    void whatPamPrintsIsNoOutput() {
+    void theCheckFindsAPamModuleThatPrints() {
         String pam = "/etc/pam.d/sudo";
         withFile(
                 pam,
@@ -359,16 +360,21 @@ class SudoTest {
                 () -> {
                     try (ConnectedHost host = connect("free", Become.ROOT)) {
                         assertThat(host.output("sudo", "id", "-u")).contains("expires soon");
-                        assertThat(host.asRoot().output("id", "-u")).isEqualTo("0");
+                        assertThat(HostCheck.run(host))
+                                .map(Problem::getMessage)
+                                .singleElement()
+                                .asString()
+                                .contains("/etc/pam.d/sudo");
                     }
                 });
     }
 
-    /** The stand-in refuses with the words of sudo-rs 0.2.13. */
+    /** The stand-in prints a banner, and refuses with the words of sudo-rs 0.2.13. */
     @Test
     void thePasswordIsAskedForWhateverSudoSays() {
         String fakeSudo = """
             #!/bin/sh
+            echo This session is recorded
             [ "$1" != -n ] || { echo 'sudo: interactive authentication is required' >&2; exit 1; }
             exec /usr/bin/sudo "$@"
             """;
