@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,29 +75,12 @@ class ReleasedFilesTest {
             JsonNode released = Json.mapper()
                     .readTree(folder.resolve("answers/" + name + ".json").toFile());
             JsonNode answer = Json.mapper().readTree(today.out().replace(folder + "/", ""));
-            var missing = new ArrayList<String>();
-            missing(released, answer, "", missing);
-            assertThat(missing).as(command).isEmpty();
+            assertThat(ReleasedFolder.missingFields(released, answer))
+                    .as(command)
+                    .isEmpty();
             if (SAME_ANSWER.contains(name)) {
                 assertThat(answer).as(command).isEqualTo(released);
             }
-        }
-    }
-
-    /** Fields that a program may rely on and does not find, or finds with another type. */
-    private static void missing(JsonNode released, JsonNode today, String path, List<String> missing) {
-        if (released.getNodeType() != today.getNodeType()) {
-            missing.add(path + ": " + released.getNodeType() + " is now " + today.getNodeType());
-        } else if (released.isObject()) {
-            released.properties()
-                    .forEach(field -> missing(
-                            field.getValue(), today.path(field.getKey()), path + "/" + field.getKey(), missing));
-        } else if (released.isArray() && released.size() <= today.size()) {
-            for (int i = 0; i < released.size(); i++) {
-                missing(released.path(i), today.path(i), path + "/" + i, missing);
-            }
-        } else if (released.isArray()) {
-            missing.add(path + ": " + released.size() + " elements are now " + today.size());
         }
     }
 

@@ -1,0 +1,2 @@
+---
+bin_dir: /usr/local/bin
