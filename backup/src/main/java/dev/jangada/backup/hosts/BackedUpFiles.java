@@ -109,7 +109,7 @@ public final class BackedUpFiles implements SavedFiles {
         return new Content(file.size(), () -> tree.read(directory + file.path()));
     }
 
-    /** Whether backups leave a path out on purpose. */
+    @Override
     public boolean isLeftOut(String path) {
         return HostPaths.isLeftOut(path);
     }

@@ -38,6 +38,10 @@ final class EtcdFindings {
         var findings = new EtcdFindings(etcd);
         findings.outsiders();
         findings.majority();
+        if (etcd.isSplit()) {
+            // Commands that remove members or compact could reach the wrong cluster.
+            return findings.findings;
+        }
         etcd.notStarted()
                 .forEach(member -> findings.add(
                         Severity.DEGRADED,

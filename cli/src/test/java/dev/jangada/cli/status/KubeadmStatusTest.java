@@ -132,7 +132,7 @@ final class KubeadmStatusTest {
         assertThat(await("etcd-few-members", "host-without-etcd").get("etcd-few-members"))
                 .contains("only these members: node1", "installed on node2");
         node2.shell("systemctl start kubelet");
-        assertThat(await("etcd-two-clusters").get("etcd-two-clusters")).containsPattern("clusters. node1 \\(rev");
+        assertThat(await("etcd-two-clusters").get("etcd-two-clusters")).containsPattern("one has node1 \\(rev");
 
         node3.shell("kubeadm reset --force --skip-phases=remove-etcd-member");
         assertThat(await("host-reset").get("host-reset")).contains("jangada hosts restore --host node3");
