@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A cluster that a command is about to change.
@@ -101,8 +102,8 @@ record ChangedCluster(
     }
 
     private static InstalledHosts installed(PlannedCluster cluster, HostFinder finder, ClusterHosts hosts) {
-        // Only for hosts whose etcd configuration names no directory.
-        String etcdData = cluster.values().text("etcd_data_dir").orElse("/var/lib/etcd");
+        UnaryOperator<String> etcdData =
+                host -> cluster.values(host).text("etcd_data_dir").orElse("/var/lib/etcd");
         try (SshConnector ssh = finder.connector(hosts, SshConnector.USUAL_LIMIT)) {
             return InstalledHosts.read(hosts.hosts(), etcdData, ssh);
         }

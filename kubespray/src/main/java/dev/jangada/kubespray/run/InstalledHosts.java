@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** What Kubespray has installed on the hosts of a cluster so far. */
 public final class InstalledHosts {
@@ -40,16 +41,17 @@ public final class InstalledHosts {
     /**
      * Looks at all hosts over SSH.
      *
-     * @param etcdData the data directory of etcd
+     * @param etcdData the data directory of etcd by host name, for hosts whose etcd configuration names none
      */
-    public static InstalledHosts read(List<Host> all, String etcdData, SshConnector ssh) {
+    public static InstalledHosts read(List<Host> all, UnaryOperator<String> etcdData, SshConnector ssh) {
         record Seen(String name, Optional<InstalledHost> host, Optional<Problem> problem) {}
         var hosts = new LinkedHashMap<String, InstalledHost>();
         var silent = new LinkedHashMap<String, Problem>();
         ssh.<Seen>onEach(
                         all,
                         PARALLEL,
-                        host -> new Seen(host.name(), Optional.of(look(host, etcdData)), Optional.empty()),
+                        host -> new Seen(
+                                host.name(), Optional.of(look(host, etcdData.apply(host.name()))), Optional.empty()),
                         (host, problem) -> new Seen(host.name(), Optional.empty(), Optional.of(problem)))
                 .forEach(seen -> {
                     seen.host().ifPresent(host -> hosts.put(seen.name(), host));
