@@ -113,8 +113,9 @@ class RecoveredHostsTest {
                             "ok: The API server on node1", "ok: The API server on node2", "ok: The API server on node3")
                     .contains(
                             "ok: The API serves the recovered data",
-                            "on running nodes are Ready",
+                            "on running nodes are up",
                             "ok: This kubeconfig works")
+                    .contains("ok: etcd has no alarm", "ok: The API servers can read")
                     .contains("unknown: DNS was not checked", "as far as it could be checked")
                     .as("the old data is newer than the snapshot")
                     .contains("Keep it:")

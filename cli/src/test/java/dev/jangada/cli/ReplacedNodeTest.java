@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.lab.SystemdHost;
@@ -40,6 +41,7 @@ class ReplacedNodeTest {
                     folder.resolve("admin.conf"),
                     Files.readString(cluster.kubeconfig())
                             .replaceAll("https://[0-9.]+:", "https://" + first.address() + ":"));
+            Files.delete(cluster.kubeconfig());
             // It comes back as a new machine, on which nothing starts.
             var _ = first.shell("systemctl disable kubelet; sync");
             first.cutPower();
@@ -53,9 +55,12 @@ class ReplacedNodeTest {
             CliResult removed = recover(cluster, "run", "--gone", "node1", "--kubeconfig", boundToFirst.toString());
             assertThat(removed.code()).as(removed.out() + removed.err()).isZero();
             assertThat(removed.out())
-                    .contains("etcd now runs on 2 hosts, and stops if one more fails.", "To replace node1")
+                    .contains(
+                            "on running nodes are up",
+                            "etcd now runs on 2 hosts, and stops if one more fails.",
+                            "To replace node1")
                     .containsPattern("does not reach this cluster.*/recoveries/[0-9-]+/admin.conf");
-            System.out.println(removed.out() + removed.err());
+            assertThat(removed.out()).contains("ok: etcd has no alarm", "ok: Your kubeconfig");
             var _ = second.shell(KUBECTL + "delete node node1");
             String key = second.shell("kubeadm init phase upload-certs --upload-certs | tail -n 1")
                     .strip();
@@ -71,7 +76,19 @@ class ReplacedNodeTest {
                     .hasSize(3)
                     .noneMatch(member -> member.path("isLearner").asBoolean());
             assertThat(second.shell(KUBECTL + "get nodes")).contains("node1");
+
+            failedChecksAreReported(cluster);
         }
+    }
+
+    /** A Secret under a key that no API server has. */
+    private void failedChecksAreReported(HostCluster cluster) {
+        cluster.etcd("node2")
+                .put("/registry/secrets/default/old", "k8s:enc:aescbc:v1:rotated:0123456789abcdef".getBytes(UTF_8));
+        cluster.host("node1").cutPower();
+        CliResult report = recover(cluster, "run", "--gone", "node1");
+        assertThat(report.code()).as(report.out() + report.err()).isEqualTo(3);
+        assertThat(report.out()).contains("the cluster needs attention", "cannot decrypt the Secrets");
     }
 
     private CliResult recover(HostCluster cluster, String... arguments) {

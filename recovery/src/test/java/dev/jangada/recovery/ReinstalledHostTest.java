@@ -18,6 +18,7 @@ import dev.jangada.recovery.plan.PlanMessage;
 import dev.jangada.recovery.plan.PlannedStep;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.step.RecoveryListener;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -114,7 +115,15 @@ class ReinstalledHostTest {
                 RecoveryPlan onlyEvents = lab.plan(third);
                 assertThat(onlyEvents.obstacles()).isEmpty();
                 assertThat(onlyEvents.has(StepType.STOP_ETCD)).isFalse();
-                var _ = lab.recovery(onlyEvents, third, RecoveryListener.NONE).run();
+                // An alarm does not stop a recovery, but its report must not say that all is well.
+                fresh.etcd("node1").raise("NOSPACE");
+                assertThat(lab.recovery(onlyEvents, third, RecoveryListener.NONE)
+                                .run()
+                                .checks())
+                        .filteredOn(check -> check.status() == Check.Status.FAILED)
+                        .singleElement()
+                        .asString()
+                        .contains("NOSPACE");
                 assertThat(events.count("/registry/events/")).isZero();
             }
         }

@@ -13,10 +13,14 @@ public record Check(Subject subject, Status status, LocalizedMessage text) {
 
     /** What is checked. */
     public enum Subject {
+        /** etcd has no alarm, which would refuse writes. */
+        ALARMS("alarms"),
         /** {@code /livez} of one API server. */
         API_SERVER("api-server"),
         /** The API servers serve the chosen data. */
         DATA("data"),
+        /** The API servers can decrypt the Secrets. */
+        SECRETS("secrets"),
         /** The Pods in {@code kube-system}. */
         SYSTEM_PODS("system-pods"),
         /** The cluster DNS. */

@@ -22,11 +22,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a recovered cluster as its users see it: every API server, the data that they serve, system Pods, DNS, and a kubeconfig. A check that
+ * Checks a recovered cluster as its users see it: etcd's alarms, every API server, the data and Secrets that they serve, system Pods, DNS, and a kubeconfig. A check that
  * cannot run is unknown. A failed check does not fail the step, because etcd is recovered whatever they find.
  *
  * @param etcd a running member
@@ -46,7 +47,8 @@ public record ClusterChecks(
     private static final String NAMESPACE_KEY = "/registry/namespaces/" + NAMESPACE;
     private static final String READY = ".status.conditions[?(@.type==\"Ready\")].status";
     private static final Duration API_SERVER_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PODS_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(90);
+    private static final Pattern DECRYPTION_ERROR = Pattern.compile("transform|decrypt|StorageReadError");
     private static final int DNS_PORT = 53;
     private static final int PODS_NAMED = 10;
     private static final int PARALLEL = 16;
@@ -61,6 +63,21 @@ public record ClusterChecks(
      * @param scripts runs commands on one of them, or throws a {@link Problem}
      */
     public List<Check> run(List<String> nodes, Function<String, HostScripts> scripts) {
+        return Stream.concat(Stream.of(orUnknown(Subject.ALARMS, this::alarms)), kubernetes(nodes, scripts).stream())
+                .toList();
+    }
+
+    private Check alarms() {
+        String alarms = etcd.client().status(etcd.endpoint()).alarms().stream()
+                .map(alarm -> alarm.kind().name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return alarms.isEmpty()
+                ? Check.ok(Subject.ALARMS, ProofMessage.NO_ALARM)
+                : Check.failed(Subject.ALARMS, ProofMessage.ALARM, alarms);
+    }
+
+    private List<Check> kubernetes(List<String> nodes, Function<String, HostScripts> scripts) {
         if (StoredKey.list(etcd.client(), etcd.endpoint(), NAMESPACE_KEY).isEmpty()) {
             return List.of(Check.unknown(Subject.DATA, ProofMessage.NO_KUBERNETES));
         }
@@ -71,7 +88,7 @@ public record ClusterChecks(
         List<ApiServer> live =
                 results.stream().flatMap(result -> result.live().stream()).toList();
         if (live.isEmpty()) {
-            Stream.of(Subject.DATA, Subject.SYSTEM_PODS, Subject.DNS, Subject.KUBECONFIG)
+            Stream.of(Subject.DATA, Subject.SECRETS, Subject.SYSTEM_PODS, Subject.DNS, Subject.KUBECONFIG)
                     .forEach(subject -> checks.add(unknown(subject, LocalizedMessage.of(ProofMessage.NO_API_SERVER))));
             return checks;
         }
@@ -79,6 +96,7 @@ public record ClusterChecks(
         Workers.<Supplier<Check>, Check>inOrder(
                 List.of(
                         () -> orUnknown(Subject.DATA, () -> data(live)),
+                        () -> orUnknown(Subject.SECRETS, () -> secrets(live)),
                         () -> orUnknown(Subject.SYSTEM_PODS, () -> pods(first)),
                         () -> orUnknown(Subject.DNS, () -> dns(first)),
                         () -> orUnknown(
@@ -103,6 +121,8 @@ public record ClusterChecks(
                 subject,
                 switch (subject) {
                     case API_SERVER -> ProofMessage.API_SERVER_UNKNOWN;
+                    case ALARMS -> ProofMessage.ALARMS_UNKNOWN;
+                    case SECRETS -> ProofMessage.SECRETS_UNKNOWN;
                     case DATA -> ProofMessage.DATA_UNKNOWN;
                     case SYSTEM_PODS -> ProofMessage.PODS_UNKNOWN;
                     case DNS -> ProofMessage.DNS_UNKNOWN;
@@ -159,7 +179,7 @@ public record ClusterChecks(
     private String get(ApiServer server, String... arguments) {
         return waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_API_SERVER, server.root().name()),
-                PODS_TIMEOUT,
+                CHECK_TIMEOUT,
                 () -> Optional.of(server.get(arguments)),
                 last -> {
                     throw last.orElseThrow();
@@ -206,10 +226,45 @@ public record ClusterChecks(
                 : Check.ok(Subject.DATA, ProofMessage.DATA_SERVED, served.uid(), served.revision());
     }
 
+    /** Each API server has its own encryption configuration. */
+    private Check secrets(List<ApiServer> servers) {
+        var results = new ArrayList<Check>();
+        Workers.<ApiServer, Check>inOrder(
+                servers,
+                PARALLEL,
+                server -> waiting.until(
+                        LocalizedMessage.of(
+                                ProofMessage.WAIT_API_SERVER, server.root().name()),
+                        CHECK_TIMEOUT,
+                        () -> Optional.of(secretsNow(server)),
+                        last -> unknown(Subject.SECRETS, last.orElseThrow())),
+                results::add);
+        return results.stream().filter(check -> !check.isOk()).findFirst().orElse(results.getFirst());
+    }
+
+    private static Check secretsNow(ApiServer server) {
+        try {
+            // For a table, the API server decrypts every Secret and sends none of the values.
+            long count = server.get("secrets", "--all-namespaces", "--no-headers")
+                    .lines()
+                    .count();
+            return Check.ok(Subject.SECRETS, ProofMessage.SECRETS_READ, count);
+        } catch (Problem problem) {
+            if (!DECRYPTION_ERROR.matcher(String.valueOf(problem.getMessage())).find()) {
+                throw problem;
+            }
+            return Check.failed(
+                    Subject.SECRETS,
+                    ProofMessage.SECRETS_UNREADABLE,
+                    server.root().name(),
+                    problem);
+        }
+    }
+
     private Check pods(ApiServer server) {
         return waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_PODS),
-                PODS_TIMEOUT,
+                CHECK_TIMEOUT,
                 () -> Optional.of(podsNow(server)).filter(Check::isOk),
                 _ -> podsNow(server));
     }
@@ -219,14 +274,27 @@ public record ClusterChecks(
                 .filter(node -> node.get(1).equals("True") && !silentNodes.contains(node.getFirst()))
                 .map(List::getFirst)
                 .collect(Collectors.toSet());
-        List<List<String>> pods =
-                server.list("pods", NAMESPACE, ".metadata.name", ".spec.nodeName", ".status.phase", READY).stream()
-                        .filter(pod -> running.contains(pod.get(1)))
-                        // A Pod that has ended is never Ready again; its controller replaces it if necessary.
-                        .filter(pod -> !Set.of("Succeeded", "Failed").contains(pod.get(2)))
-                        .toList();
+        List<List<String>> pods = server
+                .list(
+                        "pods",
+                        NAMESPACE,
+                        ".metadata.name",
+                        ".spec.nodeName",
+                        ".status.phase",
+                        READY,
+                        ".metadata.labels.tier",
+                        ".status.containerStatuses[*].state.running.startedAt")
+                .stream()
+                .filter(pod -> running.contains(pod.get(1)))
+                // A Pod that has ended is never Ready again; its controller replaces it if necessary.
+                .filter(pod -> !Set.of("Succeeded", "Failed").contains(pod.get(2)))
+                .toList();
         List<String> notReady = pods.stream()
-                .filter(pod -> !pod.get(3).equals("True"))
+
+                // The control plane has been checked directly; its startup probes would only add 10 to 20 s.
+                .filter(pod -> pod.get(4).equals("control-plane")
+                        ? pod.get(5).isEmpty()
+                        : !pod.get(3).equals("True"))
                 .map(List::getFirst)
                 .toList();
         if (pods.isEmpty()) {
@@ -255,7 +323,7 @@ public record ClusterChecks(
         String name = ClusterDns.serviceName(server.root());
         return waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_DNS),
-                PODS_TIMEOUT,
+                CHECK_TIMEOUT,
                 () -> Optional.of(Check.ok(Subject.DNS, ProofMessage.DNS_ANSWERS, address, name))
                         .filter(_ -> ClusterDns.resolves(server.root(), address, DNS_PORT, name)),
                 last -> last.map(reason -> unknown(Subject.DNS, reason))

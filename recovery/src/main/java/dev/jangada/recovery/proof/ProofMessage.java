@@ -73,5 +73,17 @@ public enum ProofMessage implements Message {
     /** A check: host, URL. */
     KUBECONFIG_ON_HOST,
     /** A check: reason. */
-    KUBECONFIG_UNKNOWN
+    KUBECONFIG_UNKNOWN,
+    /** A check. */
+    NO_ALARM,
+    /** A check: alarms. */
+    ALARM,
+    /** A check: reason. */
+    ALARMS_UNKNOWN,
+    /** A check: number of Secrets. */
+    SECRETS_READ,
+    /** A check: host, reason. */
+    SECRETS_UNREADABLE,
+    /** A check: reason. */
+    SECRETS_UNKNOWN
 }

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Reports on a program that is starting. Arguments: "unit" and a systemd service, or "pod" and a static pod of the control plane.
 # Prints three lines: the state of the service, a value that changes with each restart, and the log line that best explains an exit.
 last_error() {
@@ -11,6 +12,7 @@ if [ "$1" = unit ]; then
   journalctl --quiet --output=cat --lines=100 "_SYSTEMD_UNIT=$2" 2>/dev/null | last_error
 else
   # kubelet opens a new log file for each start of a container.
+  # shellcheck disable=SC2012 # kubelet names the files, without special characters
   logs=$(ls -1tr "/var/log/pods/kube-system_$2-"*"/$2/"*.log 2>/dev/null | tail -n 2)
   echo pod
   echo "$logs" | tail -n 1
