@@ -77,7 +77,6 @@ class KubeadmDisastersTest {
         // The nightly backup has meanwhile stored the empty cluster.
         CliResult nightly = backups.run("backup", "create", "--inventory", inventory);
         CliResult latest = backups.run("recover", "plan", "--from", "backup:latest", "--inventory", inventory);
-        System.out.println(nightly.out() + nightly.err() + latest.out() + latest.err());
         assertThat(nightly.err()).contains("The last backup from before the change");
         assertThat(latest.code()).as(latest.out()).isEqualTo(5);
         assertThat(latest.out()).contains("is from an empty or another cluster than the backups before it");
@@ -165,14 +164,12 @@ class KubeadmDisastersTest {
     }
 
     private CliResult recover(String... arguments) {
-        CliResult result = CliResult.jangada(Stream.of(
+        return CliResult.jangada(Stream.of(
                         List.of("recover"),
                         List.of(arguments),
                         List.of("--inventory", cluster.inventory().toString()))
                 .flatMap(List::stream)
                 .toArray(String[]::new));
-        System.out.println("$ recover " + String.join(" ", arguments) + "\n" + result.out() + result.err());
-        return result;
     }
 
     private static void await(BooleanSupplier condition) {

@@ -36,10 +36,11 @@ final class Diagnosis {
     private Optional<HostSurvey> findReference() {
         List<HostSurvey> candidates = members.stream()
                 .filter(host -> host.data().isUsable() && !isEmptyCluster(host))
-                .filter(host -> choices.joining().filter(host.name()::equals).isEmpty())
                 .toList();
-        Optional<HostSurvey> serving =
-                best(candidates.stream().filter(HostSurvey::isHealthy).toList());
+        Optional<HostSurvey> serving = best(candidates.stream()
+                .filter(HostSurvey::isHealthy)
+                .filter(host -> choices.joining().filter(host.name()::equals).isEmpty())
+                .toList());
         if (serving.isPresent() && (choices.joining().isPresent() || !isMinority(serving.get()))) {
             return serving;
         }

@@ -45,6 +45,7 @@ class DataChecksTest {
                 .contains("--from host:c")
                 .doesNotContain("host:a");
         assertThat(obstacles(plan(rejoin("c"), hosts))).contains("no-others");
+        assertThat(plan(rejoin("c"), hosts).type()).isEqualTo(RecoveryCase.QUORUM_LOST);
 
         RecoveryPlan chosen = plan(using("c"), hosts);
         assertThat(chosen.isExecutable()).isTrue();
