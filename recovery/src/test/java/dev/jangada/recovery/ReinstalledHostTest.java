@@ -116,7 +116,10 @@ class ReinstalledHostTest {
                 assertThat(onlyEvents.obstacles()).isEmpty();
                 assertThat(onlyEvents.has(StepType.STOP_ETCD)).isFalse();
                 // An alarm does not stop a recovery, but its report must not say that all is well.
-                fresh.etcd("node1").raise("NOSPACE");
+                try (var main = new EtcdGateway(
+                        fresh.etcd("node1").endpoint(), Optional.of(oldEtcd.context(oldEtcd.client("someone"))))) {
+                    main.raise("NOSPACE");
+                }
                 assertThat(lab.recovery(onlyEvents, third, RecoveryListener.NONE)
                                 .run()
                                 .checks())
