@@ -4,7 +4,7 @@
 PATH=$PATH:/usr/local/bin:/opt/bin
 export PATH
 
-api_flag() { sed -n "s/^[ -]*--$1=\([^\" ]*\).*/\1/p" /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null; }
+api_flag() { sed -n "s/^[ \"'-]*--$1=\([^\"' ]*\).*/\1/p" /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null; }
 
 # As in a URL; empty on a host without an API server.
 api_host=$(api_flag advertise-address | sed 's/.*:.*/[&]/')

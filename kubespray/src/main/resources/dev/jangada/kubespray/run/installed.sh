@@ -28,7 +28,7 @@ ca=$({
   sed -n 's/^[ -]*--etcd-cafile=\([^" ]*\).*/\1/p' $kubernetes/manifests/kube-apiserver.yaml
 } 2>/dev/null | head -n 1)
 [ ! -s "$ca" ] || echo "etcd-ca $(sed -n '/BEGIN/,/END/p' "$ca" | tr -d '[:space:]' | sha256sum | cut -c 1-16)"
-flag() { sed -n "s/^[ -]*--$2=\([^\" ]*\).*/\1/p" "$kubernetes/manifests/$1.yaml" 2>/dev/null; }
+flag() { sed -n "s/^[ \"'-]*--$2=\([^\"' ]*\).*/\1/p" "$kubernetes/manifests/$1.yaml" 2>/dev/null; }
 configured=$({
   sed -n 's/^ETCD_DATA_DIR="\{0,1\}\([^"]*\).*/\1/p' /etc/etcd.env
   flag etcd data-dir

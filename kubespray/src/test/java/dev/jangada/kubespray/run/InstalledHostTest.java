@@ -88,7 +88,7 @@ class InstalledHostTest {
         write("etc/kubernetes/admin.conf", "- cluster:\n    server: https://[fd00:0::11]:6443\n");
         write("etc/kubernetes/kubelet.env", "KUBELET_ADDRESS=\"--node-ip=10.0.0.12,fd00::12\"\n");
         write("etc/kubernetes/manifests/kube-apiserver.yaml", """
-            - --advertise-address=10.0.0.12
+            - "--advertise-address=10.0.0.12"
             - --etcd-servers=https://10.0.0.11:2379,https://10.0.0.12:2379
             - --etcd-servers-overrides=/events#https://10.0.0.9:2383
             """);
