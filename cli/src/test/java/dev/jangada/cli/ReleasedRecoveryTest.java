@@ -104,6 +104,8 @@ class ReleasedRecoveryTest {
                     .as("lock on " + host.name())
                     .isFalse();
             assertThat(host.shell("find /etc/systemd/system -name '*jangada*'")).isEmpty();
+            // The next test reuses the ID of this recovery, and would take marked data for its own new data.
+            host.shell("find /var/lib/etcd -name '.jangada-recovery-*' -delete");
             // Other tests use the hosts, too.
             var _ = host.shell("rm -rf /var/lib/etcd/member.* /var/lib/jangada");
         }
