@@ -14,6 +14,10 @@ public enum ProofMessage implements Message {
     NO_LEASE,
     /** What is waited for: host. */
     WAIT_LEARNER,
+    /** The subject of the wait for a leader. */
+    WAIT_QUORUM,
+    /** The running members have no quorum: reason. */
+    NO_QUORUM,
     /** What is waited for. */
     WAIT_MEMBERS,
     /** What is waited for. */

@@ -4,6 +4,7 @@ import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberChanges;
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.plan.StepType;
+import dev.jangada.recovery.proof.Quorum;
 import java.util.Comparator;
 
 /**
@@ -20,6 +21,8 @@ record RemoveMembers(Workplace work) implements Step {
     @Override
     public void run() {
         try (MemberConnection running = work.connectToRunningMember()) {
+            // The member that was just stopped may have been the leader.
+            Quorum.await(running, work.waiting());
             var changes = new MemberChanges(running.client(), running.endpoint());
             running.client().members().stream()
                     .filter(this::isRemoved)
