@@ -64,7 +64,8 @@
           systemctl enable --now containerd kubelet
         else
           mkdir -p /etc/kubernetes/manifests
-          echo 'image: registry.k8s.io/kube-apiserver:v{{ kube_version }}' >/etc/kubernetes/manifests/kube-apiserver.yaml
+          printf '%s\n' 'kind: Pod' 'metadata: {name: fake-apiserver}' 'spec:' '  containers:' \
+            '  - image: registry.k8s.io/kube-apiserver:v{{ kube_version }}' >/etc/kubernetes/manifests/kube-apiserver.yaml
           echo {{ lookup('file', 'fake-kubectl') | b64encode }} | base64 -d >/usr/local/bin/kubectl
           chmod 755 /usr/local/bin/kubectl
         fi

@@ -239,7 +239,7 @@ record ChangedCluster(
                 .orElseGet(() -> first(cluster, hosts));
     }
 
-    /** The first host in the group of the control plane, wherever it stands in the inventory. */
+    /** The first host of the control plane group, wherever the inventory lists it. */
     static Host first(PlannedCluster cluster, ClusterHosts hosts) {
         return hosts.named(cluster.hosts(HostRole.CONTROL_PLANE).getFirst());
     }

@@ -59,7 +59,7 @@ final class HostKeys {
     /**
      * Judges a key without asking anybody. One that the user gave is remembered: Ansible and ssh have no option for it.
      *
-     * @param isValidCertificate whether the key is a certificate that is valid for this host, whoever has signed it
+     * @param isValidCertificate whether the key is a certificate that is valid for this host, regardless of its signer
      */
     Verdict verdict(SshTarget target, PublicKey shown, boolean isValidCertificate) {
         HostKey key = HostKey.plain(shown);

@@ -83,7 +83,7 @@ final class HostSession extends ClientSessionImpl {
         return String.join(",", hostKeys.preferred(target(), algorithms));
     }
 
-    /** The name that the library looks for in a host certificate, also if the connection goes through a jump host. */
+    /** The name that the library looks for in a host certificate, even if the connection goes through a jump host. */
     @Override
     public SocketAddress getConnectAddress() {
         return InetSocketAddress.createUnresolved(target().hostKeyName(), target().port());

@@ -125,7 +125,7 @@ final class GroupRules {
         } else if (!Set.copyOf(group).equals(Set.copyOf(members))) {
             findings.add(Finding.of(WARNING, Rule.ETCD_GROUP_NOT_USED, HostRules.some(members), HostRules.some(group)));
         }
-        // Kubespray counts the hosts of the group, also if kubeadm runs etcd elsewhere.
+        // Kubespray counts the hosts of the group, even if kubeadm runs etcd elsewhere.
         int counted = group.isEmpty() ? members.size() : group.size();
         if (counted % 2 == 0 && counted > 0) {
             findings.add(Finding.of(refused, Rule.EVEN_ETCD, counted));

@@ -131,7 +131,7 @@ public final class VariableValues {
         return text(name).filter(text -> !text.equalsIgnoreCase("false")).isPresent();
     }
 
-    /** The value as a number; empty also if it does not fit into an {@code int}. */
+    /** The value as a number; also empty if it does not fit into an {@code int}. */
     public Optional<Integer> number(String name) {
         return text(name)
                 .filter(text -> text.matches("-?\\d{1,18}"))

@@ -235,7 +235,7 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
         });
     }
 
-    /** A member that joins must know the others, which a container is told in the file with its environment. */
+    /** A member that joins must know the others. A container gets them from its environment file. */
     void checkSettings(HostSurvey host) {
         EtcdInstallation etcd = member(host).installation();
         Optional<String> file = PlannedMember.of(host.name(), etcd).settings();

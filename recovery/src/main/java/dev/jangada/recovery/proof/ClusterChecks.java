@@ -51,7 +51,7 @@ public record ClusterChecks(
     private static final Pattern DECRYPTION_ERROR = Pattern.compile("transform|decrypt|StorageReadError");
     private static final int DNS_PORT = 53;
     private static final int PODS_NAMED = 10;
-    private static final int PARALLEL = 16;
+    private static final int MAX_PARALLEL_NODES = 16;
 
     /** The result for one node, with its API server if that is live. */
     private record NodeResult(Check check, Optional<ApiServer> live) {}
@@ -82,7 +82,7 @@ public record ClusterChecks(
             return List.of(Check.unknown(Subject.DATA, ProofMessage.NO_KUBERNETES));
         }
         var results = new ArrayList<NodeResult>();
-        Workers.<String, NodeResult>inOrder(nodes, PARALLEL, node -> livez(node, scripts), results::add);
+        Workers.<String, NodeResult>inOrder(nodes, MAX_PARALLEL_NODES, node -> livez(node, scripts), results::add);
         List<Check> checks =
                 new ArrayList<>(results.stream().map(NodeResult::check).toList());
         List<ApiServer> live =
@@ -102,7 +102,7 @@ public record ClusterChecks(
                         () -> orUnknown(
                                 Subject.KUBECONFIG,
                                 () -> kubeconfig.check(first, served(first).uid()))),
-                PARALLEL,
+                MAX_PARALLEL_NODES,
                 Supplier::get,
                 checks::add);
         return checks;
@@ -231,7 +231,7 @@ public record ClusterChecks(
         var results = new ArrayList<Check>();
         Workers.<ApiServer, Check>inOrder(
                 servers,
-                PARALLEL,
+                MAX_PARALLEL_NODES,
                 server -> waiting.until(
                         LocalizedMessage.of(
                                 ProofMessage.WAIT_API_SERVER, server.root().name()),

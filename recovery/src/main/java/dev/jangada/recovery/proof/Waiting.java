@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /**
  * Repeats a question until there is an answer. Says what it is waiting for, and gives up early when waiting cannot help.
  *
- * @param listener is told about waits that take more than a few seconds, and how long they have taken; called from any thread
+ * @param listener receives waits that take more than a few seconds, and how long they have taken; called from any thread
  * @param finalCause is asked every few seconds for a reason to stop waiting, which is then thrown
  */
 public record Waiting(BiConsumer<LocalizedMessage, Duration> listener, Supplier<Optional<Problem>> finalCause) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public record WorkingKubeconfig(List<KubeconfigContext> candidates, Path file) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The name in the certificate of every API server. */
     private static final String SERVER_NAME = "kubernetes";
@@ -103,7 +103,7 @@ public record WorkingKubeconfig(List<KubeconfigContext> candidates, Path file) {
     }
 
     private static boolean reaches(KubeconfigContext kubeconfig, String uid) {
-        try (LiveSource cluster = LiveCluster.open(kubeconfig, PATIENCE)) {
+        try (LiveSource cluster = LiveCluster.open(kubeconfig, CONNECT_TIMEOUT)) {
             return cluster.provenance().clusterUid().equals(Optional.of(uid));
         } catch (Problem doesNotWork) {
             return false;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class PlanOwnership {
 
-    private static final int PARALLEL = 32;
+    private static final int MAX_PARALLEL_HOSTS = 32;
     private static final String MACHINE_PREFIX = "machine ";
 
     private final RecoveryHosts hosts;
@@ -154,7 +154,7 @@ public final class PlanOwnership {
                 .filter(host -> hosts.problem(host.name()).isEmpty())
                 .toList();
         Command script = HostScript.of(PlanOwnership.class, "identity.sh").within(Command.USUAL_LIMIT);
-        Workers.forEach(reachable, PARALLEL, host -> {
+        Workers.forEach(reachable, MAX_PARALLEL_HOSTS, host -> {
             if (!answers.containsKey(host.name())) {
                 answers.put(
                         host.name(),

@@ -58,7 +58,7 @@ record MemberSurveyor(ConnectedHost host, EtcdInstallation etcd, MemberReport re
                 etcd.peerFiles().map(files -> PeerCertificate.read(host.asRoot(), files)));
     }
 
-    /** Whether a running member answers a linearizable read; false also if it cannot be asked. */
+    /** Whether a running member answers a linearizable read; false if it cannot be asked. */
     static boolean isHealthy(ConnectedHost host, EtcdInstallation etcd) {
         try (MemberConnection connection = connect(host, etcd)) {
             return connection.client().health(connection.endpoint()).healthy();

@@ -31,7 +31,7 @@ public final class AnsibleVault {
     /** The beginning of every encrypted file and value. */
     static final String HEADER = "$ANSIBLE_VAULT;";
 
-    private static final int ITERATIONS = 10_000;
+    private static final int PBKDF2_ITERATIONS = 10_000;
     private static final int KEY_BYTES = 32;
     private static final int BLOCK_BYTES = 16;
 
@@ -75,7 +75,7 @@ public final class AnsibleVault {
                     .generateSecret(new PBEKeySpec(
                             password.toCharArray(),
                             hex.parseHex(saltMacData[0]),
-                            ITERATIONS,
+                            PBKDF2_ITERATIONS,
                             (2 * KEY_BYTES + BLOCK_BYTES) * Byte.SIZE))
                     .getEncoded();
             Mac mac = Mac.getInstance("HmacSHA256");
