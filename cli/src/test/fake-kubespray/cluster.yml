@@ -110,11 +110,16 @@
         if command -v kubelet; then
           # No kube-proxy runs, which would lead this address to the server.
           ip address replace 10.233.0.3/32 dev lo
+          export KUBECONFIG=/etc/kubernetes/admin.conf
           kubectl create service clusterip coredns --namespace=kube-system --clusterip=10.233.0.3 --tcp=53
-          kubectl label service coredns --namespace=kube-system k8s-app=kube-dns
+          kubectl label service coredns --namespace=kube-system k8s-app=kube-dns || exit
         fi
         echo {{ lookup('file', 'fake-dns') | b64encode }} | base64 -d >/run/fake-dns
         systemctl is-active --quiet fake-dns || systemd-run --quiet --unit=fake-dns perl /run/fake-dns
+      register: answer
+      until: answer.rc == 0
+      retries: 30
+      delay: 1
 
 - name: Install Kubernetes nodes
   hosts: k8s_cluster
