@@ -389,7 +389,9 @@ final class ClusterLifeTest {
         mirror.start();
         try {
             String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/runc";
-            Files.writeString(folder.resolve("group_vars/all.yml"), "stand_in_url: " + url + "\n");
+            // The lab may run on a machine with cgroup v1, which kubelet 1.35 refuses by default.
+            Files.writeString(
+                    folder.resolve("group_vars/all.yml"), "kubelet_fail_cgroup_v1: false\nstand_in_url: " + url + "\n");
             assertThat(cluster("install --yes").out()).contains("Download item\": " + url, "404");
         } finally {
             mirror.stop(0);
