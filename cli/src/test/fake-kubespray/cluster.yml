@@ -9,7 +9,8 @@
   gather_facts: false
   any_errors_fatal: true
   roles: [preinstall]
-  tasks:
+  # As in Kubespray, the downloads come before the cluster DNS is written to resolv.conf.
+  pre_tasks:
     - name: Download_file | Download item
       # On this machine, because get_url needs Python.
       get_url:
@@ -53,7 +54,8 @@
   tasks:
     - name: Kubeadm | Initialize first control plane node
       raw: |
-        [ ! -e /run/slow ] || sleep 100
+        # An interrupted task keeps running on the host, and must not install anything later.
+        [ ! -e /run/slow ] || { sleep 100; exit 1; }
         if [ -e /run/broken ]; then
           echo 'kubeadm join --token abcdef.0123456789abcdef --password Planted-Secret-31'
           printf '%s\n' '-----BEGIN EC PRIVATE KEY-----' MHcCAQEEIPlanted '-----END EC PRIVATE KEY-----'
