@@ -78,6 +78,25 @@ final class StoredAsServedTest {
              "spec": {"deviceSelector": {"driver": "gpu.example.com", "pool": "p"},
               "taint": {"key": "example.com/broken", "value": "yes", "effect": "NoSchedule"}}}""");
 
+    /** The same for kinds that Kubernetes 1.34 has in earlier versions. */
+    private static final Map<String, String> ASKED_FOR_IN_1_34 = Map.of(
+            "/apis/admissionregistration.k8s.io/v1beta1/mutatingadmissionpolicies",
+            """
+            {"apiVersion": "admissionregistration.k8s.io/v1beta1", "kind": "MutatingAdmissionPolicy", "metadata": {"name": "one"},
+             "spec": {"failurePolicy": "Ignore", "reinvocationPolicy": "Never",
+              "matchConstraints": {"resourceRules": [
+               {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}]},
+              "mutations": [{"patchType": "ApplyConfiguration", "applyConfiguration": {"expression": "Object{}"}}]}}""",
+            "/apis/admissionregistration.k8s.io/v1beta1/mutatingadmissionpolicybindings",
+            """
+            {"apiVersion": "admissionregistration.k8s.io/v1beta1", "kind": "MutatingAdmissionPolicyBinding",
+             "metadata": {"name": "one"}, "spec": {"policyName": "one"}}""",
+            "/apis/resource.k8s.io/v1alpha3/devicetaintrules",
+            """
+            {"apiVersion": "resource.k8s.io/v1alpha3", "kind": "DeviceTaintRule", "metadata": {"name": "one"},
+             "spec": {"deviceSelector": {"driver": "gpu.example.com", "pool": "p"},
+              "taint": {"key": "example.com/broken", "value": "yes", "effect": "NoSchedule"}}}""");
+
     @Test
     void storedObjectsAreThoseThatTheServerAnswers() throws IOException {
         try (ControlPlane cluster =
@@ -87,9 +106,7 @@ final class StoredAsServedTest {
             var _ = cluster.kubectl("wait", "--for=condition=Established", "crd/sizes.example.com")
                     .orFail();
             var askedFor = new TreeMap<>(ASKED_FOR);
-            if (Parts.kubernetesMinor() >= 36) {
-                askedFor.putAll(ASKED_FOR_SINCE_1_36);
-            }
+            askedFor.putAll(Parts.kubernetesMinor() >= 36 ? ASKED_FOR_SINCE_1_36 : ASKED_FOR_IN_1_34);
             for (Map.Entry<String, String> each : askedFor.entrySet()) {
                 cluster.api().post(each.getKey(), Json.mapper().readTree(each.getValue()));
             }
