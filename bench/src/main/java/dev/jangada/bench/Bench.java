@@ -69,7 +69,7 @@ public final class Bench {
             case "certificates" -> CertificatesBench.run(or(sizes, 3).getFirst(), jangada, scratch);
             case "changes" -> ChangeLogBench.run(or(sizes, 24).getFirst(), scratch);
             case "diagnose" -> DiagnosisBench.run(or(sizes, 5).getFirst(), jangada, scratch);
-            case "drill" -> DrillBench.run(or(sizes, 1_000, 313_000), jangada, scratch);
+            case "drill" -> DrillBench.run(or(sizes, 1_000, 300_000), jangada, scratch);
             case "drill-hosts" -> DrillImpactBench.run(or(sizes, 3).getFirst(), jangada, scratch);
             case "etcd" -> EtcdBench.run(or(sizes, 70, 1_000), jangada, scratch);
             case "etcd-fill" -> EtcdBench.fill(sizes, jangada, scratch);

@@ -29,8 +29,34 @@ public final class Etcd {
         this.port = Ports.free();
         this.peerPort = Ports.free();
         this.gateway = new EtcdGateway(endpoint(), Optional.empty());
-        this.data = folder.resolve("etcd");
+        this.data = options.snapshot.map(this::restore).orElse(folder.resolve("etcd"));
         this.part = launch();
+    }
+
+    /** The data contains the peer URL, so an attempt with other ports needs its own directory. */
+    private Path restore(Path snapshot) {
+        Path restored = folder.resolve("etcd-" + peerPort);
+        run(
+                "etcdutl",
+                "snapshot",
+                "restore",
+                snapshot.toString(),
+                "--name=" + name(),
+                "--data-dir=" + restored,
+                "--initial-advertise-peer-urls=" + peerUrl(),
+                "--initial-cluster=" + initialCluster());
+        return restored;
+    }
+
+    /** Saves a snapshot. The file gets its name when it is complete. */
+    public void save(Path snapshot) {
+        run("etcdctl", "--endpoints=" + endpoint(), "snapshot", "save", snapshot.toString());
+    }
+
+    private static void run(String program, String... arguments) {
+        var command = new ArrayList<>(List.of(Parts.path(program).toString()));
+        command.addAll(List.of(arguments));
+        var _ = CommandResult.of(command, new byte[0]).orFail();
     }
 
     static Etcd start(Path folder, Options options, boolean detached) {

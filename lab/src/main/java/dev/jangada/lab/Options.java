@@ -1,8 +1,10 @@
 package dev.jangada.lab;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Options for a {@link ControlPlane}. */
@@ -18,7 +20,16 @@ public final class Options {
     /** The minor version of an old Kubernetes; empty for the lab's current one. */
     OptionalInt oldMinor = OptionalInt.empty();
 
+    /** The snapshot that etcd starts from; empty for a new cluster. */
+    Optional<Path> snapshot = Optional.empty();
+
     Options() {}
+
+    /** Starts with the objects of {@link Etcd#save}, but with new certificates and keys. */
+    public Options restoredFrom(Path file) {
+        snapshot = Optional.of(file);
+        return this;
+    }
 
     /** Runs an old Kubernetes that {@code lab/parts} has: 17, 21, 24, 25, 29 or 33. */
     public Options kubernetesMinor(int minor) {
