@@ -97,37 +97,24 @@ public final class CachingBackend implements Backend {
         if (!isCacheable(handle)) {
             return inner.load(handle, offset, length);
         }
-        Path file = file(handle);
+        return cached(handle, offset, length).orElseGet(() -> fetch(handle, offset, length));
+    }
+
+    private byte[] fetch(Handle handle, long offset, int length) {
         // One thread at a time for each file, so that it is fetched only once.
         synchronized (stripes[Math.floorMod(handle.hashCode(), STRIPES)]) {
-            if (!Files.isRegularFile(file)) {
-                if (!isWritable) {
-                    return inner.load(handle, offset, length);
-                }
+            if (isWritable && !Files.isRegularFile(file(handle))) {
                 byte[] all = inner.load(handle);
-                if (!hasNameOf(handle, all)) {
-                    return inner.load(handle, offset, length);
-                }
-                cache(handle, Payload.of(all));
-                if (offset + length > all.length) {
-                    throw new TruncatedFileException(handle, offset + length, all.length);
-                }
-                return Arrays.copyOfRange(all, Math.toIntExact(offset), Math.toIntExact(offset + length));
-            }
-        }
-        byte[] part = new byte[length];
-        try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
-            ByteBuffer buffer = ByteBuffer.wrap(part);
-            while (buffer.hasRemaining()) {
-                if (in.read(buffer, offset + buffer.position()) < 0) {
-                    invalidateCache(handle);
-                    return inner.load(handle, offset, length);
+                if (hasNameOf(handle, all)) {
+                    cache(handle, Payload.of(all));
+                    if (offset + length > all.length) {
+                        throw new TruncatedFileException(handle, offset + length, all.length);
+                    }
+                    return Arrays.copyOfRange(all, Math.toIntExact(offset), Math.toIntExact(offset + length));
                 }
             }
-            return part;
-        } catch (IOException e) {
-            return inner.load(handle, offset, length);
         }
+        return cached(handle, offset, length).orElseGet(() -> inner.load(handle, offset, length));
     }
 
     @Override
@@ -219,6 +206,21 @@ public final class CachingBackend implements Backend {
             return Optional.empty();
         }
         return Optional.empty();
+    }
+
+    private Optional<byte[]> cached(Handle handle, long offset, int length) {
+        try (FileChannel in = FileChannel.open(file(handle))) {
+            ByteBuffer part = ByteBuffer.allocate(length);
+            while (part.hasRemaining()) {
+                if (in.read(part, offset + part.position()) < 0) {
+                    invalidateCache(handle);
+                    return Optional.empty();
+                }
+            }
+            return Optional.of(part.array());
+        } catch (IOException notKept) {
+            return Optional.empty();
+        }
     }
 
     private static boolean hasNameOf(Handle handle, byte[] bytes) {

@@ -24,6 +24,7 @@ public record Id(long a, long b, long c, long d) implements Comparable<Id> {
 
     private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VALUES = digitValues();
+    private static final MessageDigest UNUSED_DIGEST = newDigest();
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** Computes the ID of an array. */
@@ -40,6 +41,15 @@ public record Id(long a, long b, long c, long d) implements Comparable<Id> {
 
     /** Returns a digest for {@link #fromBytes}. */
     public static MessageDigest sha256() {
+        try {
+            // Looking up the provider takes longer than hashing a small blob.
+            return (MessageDigest) UNUSED_DIGEST.clone();
+        } catch (CloneNotSupportedException e) {
+            return newDigest();
+        }
+    }
+
+    private static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -139,6 +149,12 @@ public record Id(long a, long b, long c, long d) implements Comparable<Id> {
             int digit = (int) (bits >>> (60 - 4 * i)) & 0xf;
             target[offset + i] = DIGITS[digit];
         }
+    }
+
+    // The generated method uses method handles, which are slow until they are compiled.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Id that && a == that.a && b == that.b && c == that.c && d == that.d;
     }
 
     /** Uses some of the hash's own bits. */

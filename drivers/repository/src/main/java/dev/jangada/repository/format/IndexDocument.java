@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The JSON of an index file: a list of packs with their blobs. */
 public final class IndexDocument {
@@ -42,6 +43,19 @@ public final class IndexDocument {
 
     /** Parses an index file, pack by pack. */
     public static void read(byte[] json, Packs packs) throws MalformedException {
+        try {
+            Optional<List<CompactIndex.Pack>> compact = CompactIndex.read(json);
+            if (compact.isPresent()) {
+                compact.get().forEach(pack -> packs.pack(pack.id(), pack.blobs()));
+            } else {
+                parse(json, packs);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new MalformedException(e, DamageMessage.NOT_AN_INDEX);
+        }
+    }
+
+    private static void parse(byte[] json, Packs packs) throws IOException, MalformedException {
         try (JsonParser parser = JSON.createParser(json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new MalformedException(DamageMessage.OLD_INDEX);
@@ -57,8 +71,6 @@ public final class IndexDocument {
                     parser.skipChildren();
                 }
             }
-        } catch (IOException | IllegalArgumentException e) {
-            throw new MalformedException(e, DamageMessage.NOT_AN_INDEX);
         }
     }
 
@@ -105,13 +117,7 @@ public final class IndexDocument {
                 default -> parser.skipChildren();
             }
         }
-        boolean sound = offset >= 0
-                && offset <= Integer.MAX_VALUE
-                && length > 0
-                && length <= Integer.MAX_VALUE
-                && plainLength >= 0
-                && plainLength <= Integer.MAX_VALUE;
-        if (id == null || type == null || !sound) {
+        if (id == null || type == null || !PackedBlob.isPossible(offset, length, plainLength)) {
             throw new MalformedException(DamageMessage.IMPOSSIBLE_BLOB);
         }
         return new PackedBlob(new Blob(type, id), offset, (int) length, (int) plainLength);

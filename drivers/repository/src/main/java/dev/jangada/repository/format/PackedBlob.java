@@ -18,4 +18,14 @@ public record PackedBlob(Blob blob, long offset, int length, int uncompressedLen
     public int headerLength() {
         return isCompressed() ? PackHeader.COMPRESSED_ENTRY : PackHeader.PLAIN_ENTRY;
     }
+
+    /** Whether the numbers in an index file can be those of a blob. */
+    static boolean isPossible(long offset, long length, long plainLength) {
+        return offset >= 0
+                && offset <= Integer.MAX_VALUE
+                && length > 0
+                && length <= Integer.MAX_VALUE
+                && plainLength >= 0
+                && plainLength <= Integer.MAX_VALUE;
+    }
 }

@@ -37,9 +37,10 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
 
     private final DirectoryWriter objects;
     private final ResourceKind kind;
+    private final String apiVersion;
     private final CreateProgress progress;
     private final ParentObjects parent;
-    private final Map<String, NamespaceWriter> namespaces = new TreeMap<>();
+    private final Map<String, NamespaceWriter> namespaces = new HashMap<>();
     private final Map<String, Long> versions = new HashMap<>();
     private final Set<BackedUpKind.Origin> origins = EnumSet.noneOf(BackedUpKind.Origin.class);
     private final PartialObjects.Notes partial = new PartialObjects.Notes();
@@ -58,6 +59,7 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
         this.parent = parent;
         this.objects = objects;
         this.kind = kind;
+        this.apiVersion = kind.apiVersion();
         this.progress = progress;
     }
 
@@ -93,8 +95,8 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
             files = parent.of(kind);
             parentFiles = files;
         }
-        String place = BackupLayout.directory(kind.namespaced() ? namespace : "");
-        ParentDirectory before = files.directory(place).orElse(null);
+        ParentDirectory before =
+                files.directory(kind.namespaced() ? namespace : "").orElse(null);
         if (before == null) {
             return false;
         }
@@ -104,13 +106,13 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
             return false;
         }
         try {
-            if (!namespaces.computeIfAbsent(place, this::open).reuse(file, before, number)) {
+            if (!namespaces.computeIfAbsent(files.directoryName(), this::open).reuse(file, before, number)) {
                 return false;
             }
         } catch (Problem e) {
             throw new Capture.WriteFailure(e);
         }
-        count(kind.apiVersion(), before.size(number));
+        count(apiVersion, before.size(number));
         progress.reused(before.size(number));
         return true;
     }
@@ -123,7 +125,7 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
     @Override
     public void accept(KubeObject object, long fingerprint) {
         // The manifest lists missing fields and other versions, which only decoding finds.
-        boolean isReusable = object.missing().isEmpty() && object.apiVersion().equals(kind.apiVersion());
+        boolean isReusable = object.missing().isEmpty() && object.apiVersion().equals(apiVersion);
         write(object, isReusable ? inode(fingerprint) : 0);
     }
 
@@ -224,7 +226,7 @@ final class KindWriter implements Capture.KindSink, IncrementalSink {
 
     private BackedUpKind close() {
         var digest = new KindDigest();
-        namespaces.forEach((name, writer) -> writer.close(name, digest));
+        new TreeMap<>(namespaces).forEach((name, writer) -> writer.close(name, digest));
         namespaces.clear();
         DirectoryWriter own = directory;
         if (own != null) {

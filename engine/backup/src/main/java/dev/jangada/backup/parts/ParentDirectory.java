@@ -3,6 +3,7 @@ package dev.jangada.backup.parts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.JsonCursor;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Tree;
 import java.util.ArrayList;
@@ -16,13 +17,13 @@ import java.util.Optional;
  * form in which {@link Tree} writes them. A file in any other form has no fingerprint here, and is decoded again. Not thread-safe.
  */
 final class ParentDirectory {
-    private static final byte[] START = bytes("{\"nodes\":[");
-    private static final byte[] NAME = bytes("{\"name\":\"");
-    private static final byte[] INODE = bytes(",\"inode\":");
-    private static final byte[] SIZE = bytes(",\"size\":");
-    private static final byte[] CONTENT = bytes(",\"content\":[\"");
-    private static final byte[] ONE_BLOB = bytes("\"]}");
-    private static final byte[] END = bytes("]}\n");
+    private static final byte[] START = JsonCursor.literal("{'nodes':[");
+    private static final byte[] NAME = JsonCursor.literal("{'name':'");
+    private static final byte[] INODE = JsonCursor.literal(",'inode':");
+    private static final byte[] SIZE = JsonCursor.literal(",'size':");
+    private static final byte[] CONTENT = JsonCursor.literal(",'content':['");
+    private static final byte[] ONE_BLOB = JsonCursor.literal("']}");
+    private static final byte[] END = JsonCursor.literal("]}\n");
 
     /** What is between the name and the inode of an object's file. */
     private static final int ATTRIBUTES_LENGTH = ("','type':'file','mode':384,'mtime':'2026-01-02T03:04:05Z',"
@@ -35,7 +36,6 @@ final class ParentDirectory {
     private final Id id;
     private final byte[] json;
     private final List<File> files = new ArrayList<>();
-    private int at;
     private int lastFound = -1;
 
     private ParentDirectory(Id id, byte[] json) {
@@ -49,63 +49,27 @@ final class ParentDirectory {
         return directory.scan() ? Optional.of(directory) : Optional.empty();
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(ISO_8859_1);
-    }
-
     private boolean scan() {
-        boolean hasMore = skip(START);
-        while (hasMore && skip(NAME)) {
-            files.add(file());
-            hasMore = at < json.length && json[at] == ',';
-            at += hasMore ? 1 : 0;
+        var cursor = new JsonCursor(json);
+        for (boolean hasMore = cursor.skip(START); hasMore && cursor.skip(NAME); hasMore = cursor.skip(',')) {
+            files.add(file(cursor));
         }
-        return !files.isEmpty() && skip(END) && at == json.length;
+        return !files.isEmpty() && cursor.skip(END) && cursor.isAtEnd();
     }
 
-    private File file() {
-        int nameStart = at;
-        int nameEnd = indexOf('"', at);
-        at = nameEnd + ATTRIBUTES_LENGTH;
-        long inode = numberAfter(INODE);
-        long size = numberAfter(SIZE);
-        if (inode > 0 && size > 0 && skip(CONTENT)) {
-            int content = at;
-            at += 2 * Id.BYTES;
-            if (skip(ONE_BLOB)) {
-                return new File(nameStart, nameEnd, inode, size, content);
-            }
+    private static File file(JsonCursor cursor) {
+        int nameStart = cursor.position();
+        int nameEnd = cursor.find('"');
+        cursor.moveTo(nameEnd + ATTRIBUTES_LENGTH);
+        long inode = cursor.numberAfter(INODE);
+        long size = cursor.numberAfter(SIZE);
+        int content = cursor.idAfter(CONTENT);
+        if (inode > 0 && size > 0 && content >= 0 && cursor.skip(ONE_BLOB)) {
+            return new File(nameStart, nameEnd, inode, size, content);
         }
-        at = indexOf('}', nameEnd) + 1;
+        cursor.moveTo(nameEnd);
+        cursor.moveTo(cursor.find('}') + 1);
         return new File(nameStart, nameEnd, 0, 0, 0);
-    }
-
-    private int indexOf(char wanted, int from) {
-        int found = from;
-        while (found < json.length && json[found] != wanted) {
-            found++;
-        }
-        return found;
-    }
-
-    private boolean skip(byte[] text) {
-        int end = at + text.length;
-        if (end > json.length || !Arrays.equals(json, at, end, text, 0, text.length)) {
-            return false;
-        }
-        at = end;
-        return true;
-    }
-
-    /** Returns 0 if the field is not next. */
-    private long numberAfter(byte[] field) {
-        long number = 0;
-        if (skip(field)) {
-            while (at < json.length && json[at] >= '0' && json[at] <= '9') {
-                number = number * 10 + json[at++] - '0';
-            }
-        }
-        return number;
     }
 
     /** The ID of its tree. */
@@ -119,7 +83,7 @@ final class ParentDirectory {
 
     /** Returns the number of a file; -1 if there is none of this name. Fastest in the order of the names. */
     int find(String name) {
-        byte[] wanted = bytes(name);
+        byte[] wanted = name.getBytes(ISO_8859_1);
         int low = 0;
         int high = files.size() - 1;
         for (int next = Math.min(lastFound + 1, high); low <= high; next = (low + high) >>> 1) {

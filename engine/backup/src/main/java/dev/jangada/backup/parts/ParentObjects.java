@@ -13,6 +13,7 @@ import dev.jangada.repository.format.Tree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The object files of an earlier backup, which a new backup reuses if their fingerprints match. Nothing else about that backup is
@@ -93,6 +94,7 @@ final class ParentObjects {
     /** The files of one kind. Holds one namespace at a time, because keys are read in order. Not thread-safe. */
     final class Kind {
         private final Tree namespaces;
+        private @Nullable String currentNamespace;
         private String currentName = "";
         private Optional<ParentDirectory> current = Optional.empty();
 
@@ -100,12 +102,18 @@ final class ParentObjects {
             this.namespaces = namespaces;
         }
 
-        /** Finds the directory of a namespace by its file name. */
-        Optional<ParentDirectory> directory(String name) {
-            if (!name.equals(currentName)) {
-                currentName = name;
+        /** The file name of the directory that was looked up last. */
+        String directoryName() {
+            return currentName;
+        }
+
+        /** Finds the directory of a namespace, which is empty for cluster-scoped objects. */
+        Optional<ParentDirectory> directory(String namespace) {
+            if (!namespace.equals(currentNamespace)) {
+                currentNamespace = namespace;
+                currentName = BackupLayout.directory(namespace);
                 current = namespaces
-                        .find(name)
+                        .find(currentName)
                         .flatMap(Node::subtree)
                         .flatMap(id -> ifReadable(() -> repository.blobs().load(Blob.tree(id)))
                                 .flatMap(json -> ParentDirectory.of(id, json)));
