@@ -19,12 +19,15 @@ import java.util.zip.CRC32C;
 
 /**
  * Downloads a snapshot from a member to a channel and verifies its SHA-256. The last 32 bytes are the hash; the length
- * of the rest is a multiple of 512. Source: etcd's {@code snapshot.Save}. Memory: one message and 32 bytes.
+ * of the rest is a multiple of 512. Source: etcd's {@code snapshot.Save}. Memory: one message and a write buffer.
  */
 final class SnapshotStream {
 
     private static final int SHA256 = 32;
     private static final int SECTOR = 512;
+
+    /** etcd sends 32 KiB at a time. Larger writes are cheaper, and so is mapping what they have written. */
+    private static final int WRITE_BYTES = 256 << 10;
 
     /**
      * After this many consecutive empty messages, the download is aborted: a member that cannot read its database file
@@ -38,6 +41,7 @@ final class SnapshotStream {
     private final SnapshotProgress progress;
     private final MessageDigest digest;
     private final CRC32C crc = new CRC32C();
+    private final ByteBuffer unwritten = ByteBuffer.allocateDirect(WRITE_BYTES);
     /** The last 32 bytes so far. They may be the hash, so they are only hashed after more bytes have arrived. */
     private final byte[] tail = new byte[SHA256];
 
@@ -63,6 +67,7 @@ final class SnapshotStream {
                 take(message);
             }
         }
+        flush();
         if (received % SECTOR != SHA256 || received == SHA256 || !Arrays.equals(digest.digest(), tail)) {
             throw new Problem(ExitCode.FAILED, EtcdClientMessage.STREAM_DAMAGED, endpoint, received);
         }
@@ -118,9 +123,21 @@ final class SnapshotStream {
         hash(blob.duplicate());
         crc.update(blob.duplicate());
         while (blob.hasRemaining()) {
-            to.write(blob);
+            int length = Math.min(blob.remaining(), unwritten.remaining());
+            unwritten.put(blob.slice(blob.position(), length));
+            blob.position(blob.position() + length);
+            if (!unwritten.hasRemaining()) {
+                flush();
+            }
         }
         progress.advanced(received, received + remaining);
+    }
+
+    private void flush() throws IOException {
+        for (unwritten.flip(); unwritten.hasRemaining(); ) {
+            to.write(unwritten);
+        }
+        unwritten.clear();
     }
 
     private void hash(ByteBuffer blob) {

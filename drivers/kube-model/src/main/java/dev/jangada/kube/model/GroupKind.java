@@ -41,6 +41,17 @@ public record GroupKind(String group, String kind) implements Comparable<GroupKi
         return group.isEmpty() ? kind : kind + "." + group;
     }
 
+    // Almost every command uses these, and the generated ones take 20 ms to link.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof GroupKind that && group.equals(that.group) && kind.equals(that.kind);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * group.hashCode() + kind.hashCode();
+    }
+
     @Override
     public int compareTo(GroupKind other) {
         return ORDER.compare(this, other);

@@ -226,7 +226,11 @@ public final class BoltFile implements AutoCloseable {
 
     /** Copies bytes out of the file. */
     public byte[] copy(long start, int length) {
-        return read(() -> bytes.asSlice(start, length).toArray(ValueLayout.JAVA_BYTE));
+        byte[] copy = new byte[length];
+        return read(() -> {
+            MemorySegment.copy(bytes, ValueLayout.JAVA_BYTE, start, copy, 0, length);
+            return copy;
+        });
     }
 
     /**

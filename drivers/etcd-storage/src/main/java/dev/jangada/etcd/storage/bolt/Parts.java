@@ -93,13 +93,15 @@ public final class Parts {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
-            switch (failure.get()) {
-                case null -> {}
+            Throwable thrown = failure.get();
+            if (thrown == null) {
+                return (List<T>) Arrays.asList(results);
+            }
+            switch (thrown) {
                 case RuntimeException e -> throw e;
                 case Error e -> throw e;
-                case Throwable e -> throw new IllegalStateException(e);
+                default -> throw new IllegalStateException(thrown);
             }
-            return (List<T>) Arrays.asList(results);
         }
     }
 }
