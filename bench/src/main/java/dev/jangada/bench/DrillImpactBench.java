@@ -41,6 +41,8 @@ final class DrillImpactBench {
         Fillings.delete(folder);
         try (HostCluster cluster =
                 HostCluster.start(options -> options.masters(nodes).layout(Layout.KUBEADM))) {
+            // Without this, lab hosts do not enforce the drill's limits, as real nodes do.
+            cluster.hosts().forEach(host -> host.shell("systemctl daemon-reexec"));
             RepositoryCommands commands = DrillBench.commands(jangada, folder);
             var environment = new HashMap<>(commands.environment());
             environment.put("KUBECONFIG", cluster.kubeconfig().toString());

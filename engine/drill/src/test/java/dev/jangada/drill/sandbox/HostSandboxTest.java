@@ -75,8 +75,6 @@ final class HostSandboxTest {
         cluster = HostCluster.start(
                 options -> options.masters(1).layout(Layout.KUBEADM).disk(2048));
         node = cluster.host("node1");
-        // The lab makes the control groups writable only after systemd has looked for its controllers.
-        node.shell("systemctl daemon-reexec");
     }
 
     @AfterAll
@@ -86,6 +84,8 @@ final class HostSandboxTest {
 
     @BeforeEach
     void connect(@TempDir Path home) {
+        // After each boot, the control groups become writable only with containerd, which systemd does not notice.
+        node.shell("systemctl start containerd && systemctl daemon-reexec");
         connector = new SshConnector(
                 new SshUser("root", home, Map.of()), SshPrompt.nobody(_ -> {}), Map.of(), Optional.empty(), TIMEOUT);
         host = connector.connect(KubesprayInventory.read(
