@@ -63,7 +63,15 @@ env: []
 podLabels: {}
 podAnnotations: {}
 # More fields for the Pod spec, such as nodeSelector, tolerations, imagePullSecrets or priorityClassName.
-podSpec: {}
+podSpec:
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 65532
+    runAsGroup: 65532
+    fsGroup: 65532
+    # Otherwise every mount would give the group access to the private files of earlier runs.
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: {type: RuntimeDefault}
 # For example, the CA certificate of the S3 server, for settings.repository.caFile.
 extraVolumes: []
 extraVolumeMounts: []

@@ -1,6 +1,7 @@
 {{/* The prefix of all names. With a cluster's name, it fits into the 52 characters of a CronJob's name. */}}
 {{- define "jangada.prefix" -}}
-{{ .Release.Name | replace "." "-" | trunc 21 | trimSuffix "-" }}
+{{- $name := replace "." "-" .Release.Name }}
+{{- gt (len $name) 21 | ternary (printf "%s-%s" (trunc 14 $name | trimSuffix "-") (sha256sum $name | trunc 6)) $name }}
 {{- end }}
 
 {{- define "jangada.labels" -}}
@@ -34,7 +35,16 @@ jangada.dev/cluster: {{ . | quote }}
 {{- if not $cluster.local }}
 {{- $_ := set $defaults "cluster" (dict "kubeconfig" "kubeconfig") }}
 {{- end }}
-{{- toYaml (mergeOverwrite $defaults (deepCopy .root.Values.settings) (deepCopy $cluster.settings)) }}
+{{- $settings := mergeOverwrite (deepCopy .root.Values.settings) (deepCopy $cluster.settings) }}
+{{- range $setting, $value := dict "calendar" (printf "clusters.%s.schedule" .name) "timeout" "timeoutMinutes" }}
+{{- if dig "schedule" $setting "" $settings }}
+{{- fail (printf "Set %s instead of settings.schedule.%s." $value $setting) }}
+{{- end }}
+{{- end }}
+{{- if and $cluster.recorder (not (or (dig "cluster" "etcd" "" $settings) (dig "cluster" "inventory" "" $settings) $settings.hosts)) }}
+{{- fail (printf "The recorder of %s needs access to etcd. Set settings.cluster.etcd." .name) }}
+{{- end }}
+{{- toYaml (mergeOverwrite $defaults $settings) }}
 {{- end }}
 
 {{/* The same minute of the night as "jangada schedule install --fleet" chooses for a name. */}}
@@ -67,6 +77,9 @@ metadata:
     {{- /* Settings are read only at the start, so a change must replace the Pod. */}}
     {{- merge (dict "checksum/settings" (toJson $settings | sha256sum)) $values.podAnnotations | toYaml | nindent 4 }}
 spec:
+  {{- range keys (pick $values.podSpec "restartPolicy" "serviceAccountName" "automountServiceAccountToken" "enableServiceLinks" "containers" "volumes") }}
+  {{- fail (printf "Remove podSpec.%s: the chart sets it. See serviceAccountAnnotations, extraVolumes, env and resources." .) }}
+  {{- end }}
   {{- with $values.podSpec }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
@@ -74,14 +87,6 @@ spec:
   serviceAccountName: {{ $prefix }}{{ if .readsLocal }}-reader{{ end }}
   automountServiceAccountToken: {{ not (empty .readsLocal) }}
   enableServiceLinks: false
-  securityContext:
-    runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
-    fsGroup: 65532
-    # Otherwise every mount would give the group access to the private files of earlier runs.
-    fsGroupChangePolicy: OnRootMismatch
-    seccompProfile: {type: RuntimeDefault}
   containers:
   - name: jangada
     image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default .root.Chart.AppVersion) | quote }}

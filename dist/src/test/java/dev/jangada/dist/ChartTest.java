@@ -43,6 +43,7 @@ final class ChartTest {
                 recorder: true
                 settings:
                   repository: {url: "s3:https://s3.invalid/backups/home"}
+                  cluster: {etcd: {endpoints: ["https://etcd.invalid:2379"]}}
               north:
                 secret: north-files
                 stateClaim: north-state
@@ -174,6 +175,25 @@ final class ChartTest {
         }
     }
 
+    @Test
+    void theUserOfThePodsCanBeChanged() throws IOException {
+        var _ = helm.withChart(VALUES + "podSpec: {securityContext: {runAsUser: 1000680000}}", "install", "user")
+                .orFail();
+
+        assertThat(jobPod("user-north").at("/securityContext/runAsUser").asLong())
+                .isEqualTo(1000680000);
+        admit(jobPod("user-north"));
+    }
+
+    @Test
+    void releasesWithLongSimilarNamesDoNotCollide() throws IOException {
+        for (String region : List.of("eu", "us")) {
+            assertThat(helm.withChart(VALUES, "install", "jangada-backups-production-" + region)
+                            .orFail())
+                    .contains("STATUS: deployed");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             recorder: true      | recoder: true           | recoder
@@ -183,6 +203,10 @@ final class ChartTest {
             'stateClaim: north-state' | 'local: true'     | both local
             s3:https://s3.inval | /var/lib/jangada/       | s3:
             usersSecret: users  | openClusters: true      | web.usersSecret
+            'stateClaim: north-state' | 'recorder: true'  | settings.cluster.etcd
+            'stateClaim: north-state' | 'schedule: "04:30"' | /schedule
+            'retention: {keepDaily: 30}' | 'schedule: {calendar: daily}' | clusters.north.schedule
+            'envSecret: s3'     | 'podSpec: {serviceAccountName: mine}' | podSpec.serviceAccountName
             """)
     void wrongValuesAreRefused(String right, String wrong, String reason) throws IOException {
         CommandResult result = helm.withChart(VALUES.replace(right, wrong), "template", "wrong");
