@@ -1,5 +1,7 @@
 package dev.jangada.problem;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Problem}, which has a stack trace.
  *
  * @param arguments the values of its placeholders; a {@link Problem} or another localized message among them is printed
- *     in the same language
+ *     in the same language, and a time or duration as in {@link PrintedTime}
  */
 public record LocalizedMessage(Message message, List<@Nullable Object> arguments) {
 
@@ -33,6 +35,8 @@ public record LocalizedMessage(Message message, List<@Nullable Object> arguments
                         .map(argument -> switch (argument) {
                             case Problem problem -> problem.in(locale);
                             case LocalizedMessage other -> other.in(locale);
+                            case Instant time -> PrintedTime.of(time);
+                            case Duration duration -> PrintedTime.duration(locale, duration);
                             case null, default -> argument;
                         })
                         .toArray());

@@ -1,5 +1,6 @@
 package dev.jangada.problem;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -8,6 +9,8 @@ import java.util.Locale;
 
 /** How messages print a time: {@code 2026-11-28 01:47:09 UTC}. Users can paste it after {@code backup:@}. */
 public final class PrintedTime {
+    private static final int MAX_SECONDS_WITH_TENTHS = 10;
+
     private PrintedTime() {}
 
     /** A time in the zone of this machine. */
@@ -23,5 +26,22 @@ public final class PrintedTime {
     /** Whether a time that a user has specified is what an exact time is printed as, without its fraction of a second. */
     public static boolean means(Instant specified, Instant exact) {
         return specified.equals(exact.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** A duration: {@code 4.6 s}, {@code 46 s}, {@code 3 min 5 s}, {@code 2 h 5 min}. */
+    public static String duration(Locale locale, Duration duration) {
+        if (duration.toSeconds() < MAX_SECONDS_WITH_TENTHS) {
+            return String.format(locale, "%.1f s", Math.floor(duration.toMillis() / 100.0) / 10);
+        }
+        if (duration.toMinutes() == 0) {
+            return duration.toSeconds() + " s";
+        }
+        return duration.toHours() == 0
+                ? duration.toMinutes() + " min" + rest(duration.toSecondsPart(), "s")
+                : duration.toHours() + " h" + rest(duration.toMinutesPart(), "min");
+    }
+
+    private static String rest(int count, String unit) {
+        return count == 0 ? "" : " " + count + " " + unit;
     }
 }

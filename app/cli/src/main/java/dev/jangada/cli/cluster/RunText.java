@@ -2,12 +2,12 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
-import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kubespray.run.ClusterRun;
 import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.kubespray.run.RunReport;
 import dev.jangada.kubespray.run.RunReport.Failure;
 import dev.jangada.kubespray.run.RunState;
+import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -90,7 +90,7 @@ final class RunText {
 
     /** A duration in the user's language. */
     String duration(Duration duration) {
-        return TimeFormat.duration(terminal.locale(), duration);
+        return PrintedTime.duration(terminal.locale(), duration);
     }
 
     /** Hosts on which the same task failed in the same way are in one line. */

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
 
 /** Evidence as text in the user's language, and as JSON. */
@@ -41,7 +41,7 @@ public final class EvidenceFormat {
 
     /** The duration. */
     public static String took(Terminal terminal, Duration took) {
-        return TimeFormat.duration(terminal.locale(), took);
+        return PrintedTime.duration(terminal.locale(), took);
     }
 
     public static ObjectNode json(EvidenceEntry entry) {

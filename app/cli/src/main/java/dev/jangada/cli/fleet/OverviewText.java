@@ -9,6 +9,7 @@ import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.Overview;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -111,7 +112,7 @@ public final class OverviewText {
                         row.failedDrill()
                                 .map(_ -> terminal.text(FleetStatusMessage.DRILL_FAILED))
                                 .or(() -> row.lastPassedDrill().map(ago)),
-                        row.recorderLag().map(lag -> TimeFormat.duration(terminal.locale(), lag)),
+                        row.recorderLag().map(lag -> PrintedTime.duration(terminal.locale(), lag)),
                         row.certificateExpiry().map(expiry -> timeLeft(Duration.between(row.at(), expiry))),
                         row.kubernetesVersion(),
                         row.jangadaVersion())

@@ -4,6 +4,7 @@ import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import java.io.BufferedWriter;
 import java.io.FileDescriptor;
@@ -201,23 +202,10 @@ public record Terminal(
     }
 
     /**
-     * A message in the user's language. Problems among its arguments are translated too; an {@link Instant} or a {@link Duration} is
-     * written as in {@link TimeFormat}.
+     * A message in the user's language. Its arguments are formatted as in {@link LocalizedMessage}.
      */
     public String text(Message message, @Nullable Object... arguments) {
-        return LocalizedMessage.of(
-                        message, Arrays.stream(arguments).map(this::timeAsText).toArray())
-                .in(locale);
-    }
-
-    private @Nullable Object timeAsText(@Nullable Object argument) {
-        return switch (argument) {
-            case Instant moment -> TimeFormat.text(moment);
-            case Duration duration -> TimeFormat.duration(locale, duration);
-            case LocalizedMessage message -> text(message);
-            case Problem problem -> text(problem);
-            case null, default -> argument;
-        };
+        return LocalizedMessage.of(message, arguments).in(locale);
     }
 
     /** A message in the user's language. */
@@ -285,16 +273,13 @@ public record Terminal(
                 outIsTerminal,
                 text(
                         message,
-                        Arrays.stream(arguments)
-                                .map(this::timeAsText)
-                                .map(this::printableArgument)
-                                .toArray())));
+                        Arrays.stream(arguments).map(this::printableArgument).toArray())));
     }
 
     private @Nullable Object printableArgument(@Nullable Object argument) {
         return switch (argument) {
             case null -> null;
-            case Number number -> number;
+            case Number _, Instant _, Duration _ -> argument;
             case Problem problem -> printable(text(problem));
             case LocalizedMessage message -> printable(text(message));
             default -> printable(argument.toString());
@@ -347,7 +332,7 @@ public record Terminal(
 
     /** Adds its duration to the line of a step. If something was printed in between, the step is repeated. */
     public void stepEnds(String step, Duration took) {
-        String end = " (" + TimeFormat.duration(locale, took) + ")";
+        String end = " (" + PrintedTime.duration(locale, took) + ")";
         if (step.equals(openStep.get())) {
             openStep.set("");
             String begun = wrappedFor(errIsTerminal, printable(step));

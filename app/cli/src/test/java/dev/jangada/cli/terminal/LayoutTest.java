@@ -2,6 +2,7 @@ package dev.jangada.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.problem.PrintedTime;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -93,9 +94,9 @@ final class LayoutTest {
     @Test
     void durationsHaveOneFormat() {
         assertThat(Stream.of(40, 9_990, 59_999, 185_000, 120_000, 7_500_000, 7_200_000)
-                        .map(millis -> TimeFormat.duration(Locale.ENGLISH, Duration.ofMillis(millis))))
+                        .map(millis -> PrintedTime.duration(Locale.ENGLISH, Duration.ofMillis(millis))))
                 .containsExactly("0.0 s", "9.9 s", "59 s", "3 min 5 s", "2 min", "2 h 5 min", "2 h");
-        assertThat(TimeFormat.duration(Locale.of("pt", "BR"), Duration.ofMillis(4600)))
+        assertThat(PrintedTime.duration(Locale.of("pt", "BR"), Duration.ofMillis(4600)))
                 .isEqualTo("4,6 s");
     }
 

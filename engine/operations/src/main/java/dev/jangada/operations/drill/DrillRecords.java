@@ -6,14 +6,12 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.drill.report.CheckResult;
 import dev.jangada.drill.report.DrillReport;
 import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the report of a drill to what is stored and shown. */
 final class DrillRecords {
@@ -35,10 +33,10 @@ final class DrillRecords {
                                 servers.etcdVersion(),
                                 servers.kubernetesVersion(),
                                 servers.flagsFrom())),
-                report.obstacle().map(problem -> remark(withOptions(problem))),
+                report.obstacle().map(problem -> Remark.of(withOptions(problem))),
                 report.results().stream().map(DrillRecords::check).toList(),
                 report.steps().stream()
-                        .map(step -> new DrillRecord.Step(remark(LocalizedMessage.of(step.step())), step.time()))
+                        .map(step -> new DrillRecord.Step(Remark.of(LocalizedMessage.of(step.step())), step.time()))
                         .toList(),
                 Map.of(
                         "revision", report.revision(),
@@ -66,31 +64,12 @@ final class DrillRecords {
             case FAILED -> DrillRecord.State.FAILED;
             case NOT_CHECKED -> DrillRecord.State.NOT_CHECKED;
         };
-        return new DrillRecord.Check(result.check().code(), state, remark(result.message()));
+        return new DrillRecord.Check(result.check().code(), state, Remark.of(result.message()));
     }
 
     private static LocalizedMessage withOptions(Problem obstacle) {
         return ASKS_FOR_BINARY.contains(obstacle.code())
                 ? LocalizedMessage.of(DrillOperationMessage.BINARY_OPTIONS, obstacle)
                 : obstacle.localized();
-    }
-
-    private static Remark remark(LocalizedMessage message) {
-        return Remark.of(withPrintedTimes(message));
-    }
-
-    private static LocalizedMessage withPrintedTimes(LocalizedMessage message) {
-        return LocalizedMessage.of(
-                message.message(),
-                message.arguments().stream().map(DrillRecords::printed).toArray());
-    }
-
-    private static @Nullable Object printed(@Nullable Object argument) {
-        return switch (argument) {
-            case Instant time -> PrintedTime.of(time);
-            case LocalizedMessage message -> withPrintedTimes(message);
-            case Problem problem -> withPrintedTimes(problem.localized());
-            case null, default -> argument;
-        };
     }
 }

@@ -25,7 +25,6 @@ import dev.jangada.repository.Repository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,8 +172,7 @@ public final class Notifier implements AutoCloseable {
                 step.step().word(),
                 step.failure().map(StepResult.StoredMessage::sentence).orElse("")));
         Optional.ofNullable(run.lastOk().get(Step.CREATE))
-                .ifPresent(time ->
-                        lines.add(NotifierMessage.LAST_BACKUP.in(locale, time.truncatedTo(ChronoUnit.SECONDS))));
+                .ifPresent(time -> lines.add(NotifierMessage.LAST_BACKUP.in(locale, PrintedTime.of(time))));
         lines.add(NotifierMessage.SEE_STATUS.in(locale, cluster.hints().command("jangada", "schedule", "status")));
         return String.join("\n", lines);
     }
