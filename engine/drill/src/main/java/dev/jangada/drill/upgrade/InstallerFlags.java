@@ -60,7 +60,12 @@ record InstallerFlags(List<String> extraArgs, boolean isKubespray) {
         return Setting.all(manifest).stream()
                 .filter(setting -> !setting.isIn(extraArgs) && !isKubeadmDefault(setting))
                 .map(Setting::toString)
-                .map(subject -> Difference.of(Severity.WARNING, subject, message, subject))
+                .map(subject -> Difference.of(
+                        Severity.WARNING,
+                        subject,
+                        message,
+                        subject,
+                        subject.equals("--encryption-provider-config") ? 1 : 0))
                 .toList();
     }
 

@@ -87,6 +87,14 @@ final class SettingTest {
     }
 
     @Test
+    void losingTheEncryptionFlagNamesItsConsequence() {
+        assertThat(new InstallerFlags(List.of(), false)
+                        .lostFrom(List.of("--encryption-provider-config=/keys", "--event-ttl=1h")))
+                .map(each -> each.message().toString().contains("cannot read Secrets"))
+                .containsExactly(true, false);
+    }
+
+    @Test
     void assumesNothingWithoutAKubeadmConfiguration() {
         assertThat(InstallerFlags.of(Json.object())).isEmpty();
     }

@@ -7,9 +7,12 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.AsOf;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -30,14 +33,21 @@ final class VolumeCheck {
      */
     static List<CheckResult> run(Repository repository, String name, AsOf asOf, String check, Runnable onRead) {
         VolumeSample sample;
+        var results = new ArrayList<CheckResult>();
         try {
             repository.nested().ifPresent(_ -> onRead.run());
             if (asOf instanceof AsOf.OfBackup(Backup backup)) {
-                long missing = missingVolumes(new VolumeStore(repository), backup);
+                var store = new VolumeStore(repository);
+                Optional<VolumeRuns.Entry> run = store.runs().of(backup);
+                // The record of a run is in the outer repository, and retention keeps its volumes with the backup.
+                long missing = run.map(VolumeRuns.Entry::volumes).orElse(0L) - storedVolumes(store, backup);
                 if (missing > 0) {
                     return List.of(CheckResult.failed(
                             Check.VOLUMES, DrillOperationMessage.VOLUMES_MISSING, missing, repository.location()));
                 }
+                run.filter(entry -> !entry.isComplete())
+                        .map(store.runs()::read)
+                        .ifPresent(partial -> addGaps(partial, results));
             }
             sample = VolumeSample.read(repository, name, asOf, new Random());
         } catch (Problem problem) {
@@ -47,7 +57,6 @@ final class VolumeCheck {
                                     Check.VOLUMES, DrillOperationMessage.VOLUME_REPOSITORY_DAMAGED, problem)
                             : CheckResult.notChecked(Check.VOLUMES, DrillOperationMessage.VOLUMES_NOT_READ, problem));
         }
-        var results = new ArrayList<CheckResult>();
         if (!sample.damage().isEmpty()) {
             VolumeSample.Damage first = sample.damage().getFirst();
             results.add(CheckResult.failed(
@@ -63,6 +72,14 @@ final class VolumeCheck {
                     sample.volumes(),
                     sample.total(),
                     sample.bytes() / MEGABYTE));
+            sample.older().stream()
+                    .map(VolumeBackup::time)
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(oldest -> results.add(CheckResult.notChecked(
+                            Check.VOLUMES,
+                            DrillOperationMessage.VOLUMES_OLDER,
+                            sample.older().size(),
+                            oldest)));
         } else if (sample.damagedDocuments().isEmpty()) {
             results.add(CheckResult.notChecked(Check.VOLUMES, DrillOperationMessage.NO_VOLUME_DATA));
         }
@@ -74,13 +91,22 @@ final class VolumeCheck {
         return results;
     }
 
-    /** The record of a run is in the outer repository, and retention keeps its volumes for as long as it keeps the backup. */
-    private static long missingVolumes(VolumeStore store, Backup backup) {
-        long recorded = store.runs().of(backup).map(VolumeRuns.Entry::volumes).orElse(0L);
-        return recorded
-                - store.catalog(Optional.of(backup.cluster())).all().stream()
-                        .filter(volume ->
-                                !volume.isUndoCopy() && volume.origin().belongsTo(backup))
-                        .count();
+    private static void addGaps(VolumeRun run, List<CheckResult> results) {
+        run.failure()
+                .ifPresent(why -> results.add(CheckResult.notChecked(
+                        Check.VOLUMES, DrillOperationMessage.VOLUME_RUN_FAILED, why.localized())));
+        if (!run.gaps().isEmpty()) {
+            results.add(CheckResult.notChecked(
+                    Check.VOLUMES,
+                    DrillOperationMessage.VOLUMES_NOT_BACKED_UP,
+                    run.gaps().getFirst().name().toString(),
+                    run.gaps().size() - 1));
+        }
+    }
+
+    private static long storedVolumes(VolumeStore store, Backup backup) {
+        return store.catalog(Optional.of(backup.cluster())).all().stream()
+                .filter(volume -> !volume.isUndoCopy() && volume.origin().belongsTo(backup))
+                .count();
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.operations.drill;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -24,12 +25,19 @@ import java.util.random.RandomGenerator;
  * the volumes.
  *
  * @param total how many volumes have data
+ * @param older the volumes whose data is from before the backup or moment
  * @param volumes how many of them were sampled
  * @param bytes how much file content was read
  * @param damage the sampled volumes that cannot be read
  * @param damagedDocuments snapshot documents that cannot be read; one of them may be the backup of a volume
  */
-record VolumeSample(int total, int volumes, long bytes, List<Damage> damage, List<Problem> damagedDocuments) {
+record VolumeSample(
+        int total,
+        List<VolumeBackup> older,
+        int volumes,
+        long bytes,
+        List<Damage> damage,
+        List<Problem> damagedDocuments) {
 
     private static final int MAX_VOLUMES = 32;
     private static final long MAX_BYTES = 256L << 20;
@@ -71,7 +79,11 @@ record VolumeSample(int total, int volumes, long bytes, List<Damage> damage, Lis
                 // Without the lock, a prune may have removed the data.
                 lock.ifPresent(RepositoryLock::ensureHeld);
             }
-            return new VolumeSample(all.size(), chosen.size(), bytes, List.copyOf(damage), catalog.damaged());
+            List<VolumeBackup> older = all.stream()
+                    .filter(volume -> !(asOf instanceof AsOf.OfBackup(Backup backup)
+                            && volume.origin().belongsTo(backup)))
+                    .toList();
+            return new VolumeSample(all.size(), older, chosen.size(), bytes, List.copyOf(damage), catalog.damaged());
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }

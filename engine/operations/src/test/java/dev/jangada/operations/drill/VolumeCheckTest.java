@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.drill.report.CheckResult;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.write.DirectoryWriter;
@@ -72,6 +73,32 @@ class VolumeCheckTest {
             Repository volumes = stored.repository().nested().orElseThrow();
             volumes.forget(volumes.snapshots().all((_, _) -> {}).keySet());
             assertThat(results(stored, backup)).containsExactly("failed volumes-missing");
+        }
+    }
+
+    @Test
+    void failedVolumesAndOlderDataAreNamed(@TempDir Path directory) {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            writeVolume(stored, stored.backUp(TIME));
+            Instant later = TIME.plusSeconds(86_400);
+            Backup backup = stored.backUp(later);
+            assertThat(results(stored, backup)).containsExactly("passed volumes-sampled", "not-checked volumes-older");
+
+            var why = new Remark("failed", "It failed.", "Falhou.");
+            var gap = new VolumeRun.Missing(new VolumeName("shop", "db"), why);
+            var _ = new VolumeStore(stored.repository())
+                    .runs()
+                    .add(new VolumeRun(
+                            Origin.of(backup, "jangada test"),
+                            later,
+                            later,
+                            false,
+                            List.of(),
+                            List.of(gap),
+                            List.of(),
+                            Optional.of(why)));
+            assertThat(results(stored, backup))
+                    .contains("not-checked volumes-not-backed-up", "not-checked volume-run-failed");
         }
     }
 
