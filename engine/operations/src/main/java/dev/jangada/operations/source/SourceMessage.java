@@ -35,6 +35,7 @@ public enum SourceMessage implements Message {
     NEWER_VOLUME_DATA,
     NEWER_BACKUP_OF_NAMESPACES,
     PATH_NOT_IN_VOLUME,
+    PATH_THROUGH_LINK,
     PATH_IS_SHORTER,
     VOLUME_IN_SEVERAL_NAMESPACES
 }

@@ -9,6 +9,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
@@ -149,13 +150,28 @@ public record SourceVolumes(
         List<String> names = StoredTree.names(path);
         String name = volume.name().toString();
         return files.find(path)
-                .orElseThrow(() -> IntStream.range(1, names.size())
-                        .mapToObj(skipped -> String.join("/", names.subList(skipped, names.size())))
-                        .filter(shorter -> files.find(shorter).isPresent())
-                        .findFirst()
-                        .map(meant -> new Problem(ExitCode.USAGE, SourceMessage.PATH_IS_SHORTER, path, name, meant))
+                .orElseThrow(() -> linkIn(files, names, name)
+                        .or(() -> IntStream.range(1, names.size())
+                                .mapToObj(skipped -> String.join("/", names.subList(skipped, names.size())))
+                                .filter(shorter -> files.find(shorter).isPresent())
+                                .findFirst()
+                                .map(meant ->
+                                        new Problem(ExitCode.USAGE, SourceMessage.PATH_IS_SHORTER, path, name, meant)))
                         .orElseGet(() -> new Problem(
                                 ExitCode.USAGE, SourceMessage.PATH_NOT_IN_VOLUME, path, name, listCommand)));
+    }
+
+    /** The error for a path whose parent is a symbolic link. */
+    private static Optional<Problem> linkIn(StoredTree files, List<String> names, String volume) {
+        return IntStream.range(1, names.size())
+                .mapToObj(length -> String.join("/", names.subList(0, length)))
+                .flatMap(parent -> files
+                        .find(parent)
+                        .filter(node -> node.type() == NodeType.SYMLINK)
+                        .map(link -> new Problem(
+                                ExitCode.USAGE, SourceMessage.PATH_THROUGH_LINK, parent, volume, link.linkTarget()))
+                        .stream())
+                .findFirst();
     }
 
     /** The source that selects a volume backup. */

@@ -144,6 +144,13 @@ class VolumeDataCommandsTest {
     }
 
     @Test
+    void aPathThroughALinkNamesItsTarget() {
+        assertThat(fixture.run("volumes", "cat", UPLOADS, "link\033[2J/file").err())
+                .contains("/etc/passwd")
+                .doesNotContain("\033");
+    }
+
+    @Test
     void sourcesWithoutTheDataAreRefused() {
         assertThat(fixture.run("volumes", "list", "--from", "live").err()).contains("--from backup:latest");
         assertThat(fixture.run("volumes", "ls", "uploads").err()).contains("shop, wiki");
