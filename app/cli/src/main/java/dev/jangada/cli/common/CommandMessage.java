@@ -54,5 +54,6 @@ public enum CommandMessage implements Message {
     NOT_IN_DUMP_AND_MORE,
     USAGE_OPTION_FIRST,
     NO_RETENTION,
+    NO_RETENTION_IN,
     FLEET_AND_CONFIG,
 }

@@ -103,6 +103,10 @@ final class ConfigInitCommand implements Callable<Integer> {
             created = backups.createOrOpen();
         } catch (RuntimeException e) {
             Files.delete(file);
+            if (cluster.member().isPresent()) {
+                // The overview would list it as a cluster that has lost its settings.
+                Files.deleteIfExists(file.resolveSibling(SettingsSchema.FILE));
+            }
             throw e;
         }
         if (created.isPresent()) {

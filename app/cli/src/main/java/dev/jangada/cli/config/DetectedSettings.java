@@ -49,7 +49,7 @@ final class DetectedSettings {
      * @param context the context that the user names
      */
     Map<Setting, String> detect(Optional<String> kubeconfig, Optional<String> context) {
-        kubeconfig(kubeconfig, context);
+        kubeconfig(kubeconfig, context, false);
         kubeadm();
         kubespray();
         Path encryption = root.resolve("etc/kubernetes/ssl/secrets_encryption.yaml");
@@ -59,13 +59,13 @@ final class DetectedSettings {
         return found;
     }
 
-    /** As {@link #detect}, without etcd. */
+    /** As {@link #detect}, without etcd. Finds nothing unless a kubeconfig has the named context. */
     Map<Setting, String> detectKubeconfig(Optional<String> kubeconfig, Optional<String> context) {
-        kubeconfig(kubeconfig, context);
+        kubeconfig(kubeconfig, context, true);
         return found;
     }
 
-    private void kubeconfig(Optional<String> named, Optional<String> context) {
+    private void kubeconfig(Optional<String> named, Optional<String> context, boolean mustExist) {
         Path usual = home.resolve(".kube").resolve("config");
         Path admin = root.resolve("etc/kubernetes/admin.conf");
         List<Path> files = named.map(list -> Arrays.stream(list.split(File.pathSeparator, -1))
@@ -73,7 +73,10 @@ final class DetectedSettings {
                         .map(Path::of)
                         .toList())
                 .orElse(List.of(usual, admin));
-        for (Path file : files) {
+        List<Path> matching = files.stream()
+                .filter(file -> context.isEmpty() || hasContext(file, context.get()))
+                .toList();
+        for (Path file : matching.isEmpty() && !mustExist ? files : matching) {
             Optional<String> current = context.or(() -> currentContext(file));
             if (Files.isReadable(file) && current.isPresent()) {
                 found.put(
@@ -88,25 +91,38 @@ final class DetectedSettings {
     }
 
     private static Optional<String> currentContext(Path file) {
+        return read(file).flatMap(kubeconfig -> text(kubeconfig, "current-context"));
+    }
+
+    private static boolean hasContext(Path file, String name) {
+        return read(file).flatMap(kubeconfig -> field(kubeconfig, "contexts")).orElse(null)
+                        instanceof YamlValue.Items contexts
+                && contexts.items().stream()
+                        .anyMatch(context -> text(context, "name").equals(Optional.of(name)));
+    }
+
+    private static Optional<YamlValue> read(Path file) {
         try {
-            return YamlReader.read(UserText.read(file, MOST_BYTES, ExitCode.FAILED))
-                    .flatMap(DetectedSettings::currentContext);
+            return YamlReader.read(UserText.read(file, MOST_BYTES, ExitCode.FAILED));
         } catch (IOException | MalformedYamlException | Problem unreadable) {
             return Optional.empty();
         }
     }
 
-    private static Optional<String> currentContext(YamlValue kubeconfig) {
-        if (kubeconfig instanceof YamlValue.Fields fields) {
-            for (YamlValue.Field field : fields.fields()) {
-                if (field.name().equals("current-context")
-                        && field.value() instanceof YamlValue.Text text
-                        && !text.text().isBlank()) {
-                    return Optional.of(text.text());
-                }
-            }
-        }
-        return Optional.empty();
+    private static Optional<YamlValue> field(YamlValue parent, String name) {
+        return parent instanceof YamlValue.Fields fields
+                ? fields.fields().stream()
+                        .filter(field -> field.name().equals(name))
+                        .map(YamlValue.Field::value)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static Optional<String> text(YamlValue parent, String name) {
+        return field(parent, name).orElse(null) instanceof YamlValue.Text text
+                        && !text.text().isBlank()
+                ? Optional.of(text.text())
+                : Optional.empty();
     }
 
     private void kubeadm() {

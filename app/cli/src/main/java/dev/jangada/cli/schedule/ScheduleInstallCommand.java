@@ -91,8 +91,14 @@ final class ScheduleInstallCommand implements Callable<Integer> {
             requireRoot(schedule.filesOpenToOthers(order));
         }
         warnOfVariables(one, order.scope());
-        if (one.globals().settings().retention().isEmpty() && printed.add(CommandMessage.NO_RETENTION)) {
-            terminal.hint(CommandMessage.NO_RETENTION);
+        if (one.globals().settings().retention().isEmpty()) {
+            one.globals()
+                    .cluster()
+                    .member()
+                    .ifPresentOrElse(
+                            member ->
+                                    terminal.hint(CommandMessage.NO_RETENTION_IN, member.name(), member.settingsFile()),
+                            () -> terminal.hint(CommandMessage.NO_RETENTION));
         }
         if (cron) {
             terminal.out().println(CrontabLine.of(order));

@@ -2,6 +2,7 @@ package dev.jangada.cli.serve;
 
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.login.Grants;
@@ -58,6 +59,14 @@ final class AddUserCommand implements Callable<Integer> {
      */
     static Grants grants(Jangada jangada, String role, Supplier<Grants> previous) {
         Grants grants = Grants.parse(role).orElseThrow(() -> new Problem(ExitCode.USAGE, ServeMessage.BAD_ROLE, role));
+        jangada.globals()
+                .wholeFleet()
+                .ifPresent(fleet -> grants.all().stream()
+                        .map(grant -> grant.clusters().toString())
+                        .filter(name ->
+                                Fleet.isValidName(name) && fleet.find(name).isEmpty())
+                        .forEach(name ->
+                                jangada.terminal().warn(ServeMessage.ROLE_WITHOUT_CLUSTER, fleet.directory(), name)));
         return UsersFileOption.member(jangada)
                 .map(member -> previous.get().updatedWith(grants.withDefaultCluster(member.name())))
                 .orElse(grants);

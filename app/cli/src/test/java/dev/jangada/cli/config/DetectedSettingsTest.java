@@ -63,4 +63,15 @@ class DetectedSettingsTest {
                 .containsEntry(Setting.ETCD_KEY_FILE, key.toString())
                 .containsEntry(Setting.ETCD_ENCRYPTION_CONFIG_FILE, encryption.toString());
     }
+
+    @Test
+    void aNamedContextSelectsTheKubeconfigThatHasIt() throws IOException {
+        Path second = write("b", "contexts: [{name: south}]");
+        Optional<String> both = Optional.of(write("a", "contexts: [{name: north}]") + ":" + second);
+
+        assertThat(new DetectedSettings(root, root).detect(both, Optional.of("south")))
+                .containsEntry(Setting.CLUSTER_KUBECONFIG, second.toString());
+        assertThat(new DetectedSettings(root, root).detectKubeconfig(both, Optional.of("west")))
+                .isEmpty();
+    }
 }

@@ -243,6 +243,24 @@ class FleetTest {
         assertThat(fleet.directory().resolve("b/jangada.yaml")).content().containsPattern("\n  name: \"?b");
     }
 
+    @Test
+    void aClusterThatHasLostItsSettingsStaysInTheOverview() throws IOException {
+        add("a");
+        assertThat(fleet.jangada("config", "init", "--cluster", "b").code()).isZero();
+        Files.delete(fleet.directory().resolve("b/jangada.yaml"));
+
+        assertThat(summaries()).hasSize(2).first().asString().startsWith("b: unknown");
+    }
+
+    @Test
+    void theSuggestedBackupIsOneThatUpdatesTheOverview() throws IOException {
+        add("a");
+
+        assertThat(fleet.jangada("status", "--cluster", "a").out())
+                .contains("jangada schedule run --fleet")
+                .doesNotContain("backup create");
+    }
+
     private Path usualKubeconfig() throws IOException {
         return Files.writeString(
                 Files.createDirectories(fleet.folder().resolve("home/.kube")).resolve("config"), """

@@ -96,6 +96,11 @@ class ServeFleetTest {
 
         assertThat(run(add + "view")).isZero();
         assertThat(Files.readAllLines(users)).singleElement().asString().endsWith(":view");
+
+        assertThat(run(add + "natal=view,test-*=view,recif=view")).isZero();
+        assertThat(err.toString().replaceAll("\\s+", " "))
+                .containsOnlyOnce("has no cluster")
+                .contains("has no cluster recif,");
     }
 
     @Test

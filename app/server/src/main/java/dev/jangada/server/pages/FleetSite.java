@@ -2,6 +2,7 @@ package dev.jangada.server.pages;
 
 import dev.jangada.backup.metrics.PrometheusText;
 import dev.jangada.operations.access.FleetMember;
+import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetMetrics;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ClusterData;
@@ -54,6 +55,7 @@ final class FleetSite implements Site {
 
     private ClusterPages open(FleetMember member) {
         ServedCluster cluster = served.served(member);
+        Fleet.requireCredentials(member, cluster.cluster().settings());
         return new ClusterPages(
                 member.name(),
                 ClusterData.inFleet(cluster, writer.clock(), readings),

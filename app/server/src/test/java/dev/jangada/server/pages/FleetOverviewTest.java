@@ -71,7 +71,8 @@ class FleetOverviewTest {
                     .hasSize(100)
                     .startsWith("z-new", "y-silent", "x-broken", "w-drill", "edge-000");
             assertThat(browser.get("/").body())
-                    .contains("4 of 250 clusters", "y-silent</a></th><td><span class=\"state bad\">");
+                    .contains("4 of 250 clusters", "y-silent</a></th><td><span class=\"state bad\">")
+                    .containsPattern("reported since [0-9-]{10} [0-9:]{8} ");
             assertThat(rows(browser, "/?page=3")).hasSize(50).endsWith("edge-245");
             assertThat(rows(browser, "/?page=999")).isEqualTo(rows(browser, "/?page=3"));
             assertThat(rows(browser, "/?page=-1")).isEqualTo(rows(browser, "/"));
@@ -103,6 +104,17 @@ class FleetOverviewTest {
             assertThat(rows(browser, "/?state=degraded")).containsExactly("natal", "recife");
             assertThat(browser.get("/clusters/natal/metrics").body())
                     .contains("jangada_fleet_health{cluster=\"natal\",state=\"degraded\"} 1");
+        }
+    }
+
+    @Test
+    void aServerWithoutCredentialsShowsTheOverviewAndExplainsTheRest() throws Exception {
+        fleet.reporting(RECENT, false, List.of("natal"));
+        Files.delete(fleet.directory("natal").resolve("passphrase"));
+        try (PageServer server = serve();
+                BrowserSession browser = signedIn(server)) {
+            assertThat(rows(browser, "/?state=ok")).containsExactly("natal");
+            assertThat(browser.get("/clusters/natal/").body()).contains("web.openClusters");
         }
     }
 

@@ -60,13 +60,14 @@ final class SampleFleet {
         return sample;
     }
 
-    /** Adds a cluster that has only settings, and has never reported. */
+    /** Adds a cluster that has no backups, and has never reported. */
     void withoutStatus(String cluster) throws IOException {
         Files.createDirectories(directory(cluster).resolve("repository"));
         Files.copy(home.resolve("scratch/jangada.yaml"), directory(cluster).resolve("jangada.yaml"));
+        Files.copy(home.resolve("scratch/passphrase"), directory(cluster).resolve("passphrase"));
     }
 
-    /** Adds or updates clusters that have only settings and status documents. */
+    /** Adds or updates clusters that have status documents, but no backups. */
     void reporting(Duration age, boolean hasFailedDrill, List<String> clusters) throws IOException {
         Instant now = Instant.now();
         try (Repository repository = scratch.repository()) {

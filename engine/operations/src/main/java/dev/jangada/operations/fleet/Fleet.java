@@ -5,7 +5,9 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.settings.Settings;
 import dev.jangada.settings.SettingsFile;
+import dev.jangada.settings.SettingsSchema;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +86,7 @@ public final class Fleet {
         }
     }
 
-    /** A dangling link, a directory that cannot be read, or a misnamed settings file most likely stands for a cluster too. */
+    /** A dangling link, an unreadable directory, a misnamed settings file or a schema without one is most likely a cluster too. */
     private static boolean isCluster(Path entry) {
         String name = String.valueOf(entry.getFileName());
         if (name.startsWith(".") || name.equals("lost+found")) {
@@ -93,14 +95,13 @@ public final class Fleet {
         return Files.isDirectory(entry)
                 ? !Files.notExists(entry.resolve(SettingsFile.DEFAULT_NAME), LinkOption.NOFOLLOW_LINKS)
                         || !SettingsFile.misnamed(entry).isEmpty()
+                        || Files.exists(entry.resolve(SettingsSchema.FILE))
                 : !Files.exists(entry);
     }
 
     /** The cluster with a name that anybody may have typed; empty if there is none. */
     public Optional<FleetMember> find(String name) {
-        return NAME.matcher(name).matches()
-                        && Files.isDirectory(directory.resolve(name))
-                        && isCluster(directory.resolve(name))
+        return isValidName(name) && Files.isDirectory(directory.resolve(name)) && isCluster(directory.resolve(name))
                 ? Optional.of(new FleetMember(directory, id, name))
                 : Optional.empty();
     }
@@ -127,9 +128,27 @@ public final class Fleet {
     }
 
     /** Names become parts of paths, URLs and unit names. */
+    public static boolean isValidName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
     static void requireValidName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!isValidName(name)) {
             throw new Problem(ExitCode.USAGE, FleetMessage.BAD_MEMBER_NAME, name);
+        }
+    }
+
+    /**
+     * Checks that this machine has more of a cluster than its settings, which are enough only for the overview.
+     *
+     * @throws Problem if the passphrase file is missing, and there is no kubeconfig file either
+     */
+    public static void requireCredentials(FleetMember member, Settings settings) {
+        Optional<Path> missing = settings.repository().passwordFile().filter(Files::notExists);
+        if (missing.isPresent()
+                && settings.cluster().context().isEmpty()
+                && settings.cluster().kubeconfig().filter(Files::exists).isEmpty()) {
+            throw new Problem(ExitCode.FAILED, FleetMessage.NO_CREDENTIALS, member.name(), missing.get());
         }
     }
 

@@ -7,6 +7,7 @@ public enum FleetMessage implements Message {
     FLEET_UNREADABLE,
     FLEET_EMPTY,
     NO_SUCH_MEMBER,
+    NO_CREDENTIALS,
     WHICH_MEMBER,
     BAD_MEMBER_NAME,
     MEMBER_WITHOUT_REPOSITORY,

@@ -119,7 +119,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 hosts,
                 timeout,
                 cluster.user().prompt()::asked,
-                cluster.hints()::command,
+                this::suggestion,
                 () -> interrupted(cluster.restores()),
                 Optional.of(recoveries::unfinished));
     }
@@ -177,7 +177,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 Optional.empty(),
                 timeout,
                 cluster.user().prompt()::asked,
-                cluster.hints()::command,
+                this::suggestion,
                 List::of,
                 Optional.empty());
         return ClusterStatus.of(request, clock);
@@ -225,7 +225,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 hosts,
                 timeout,
                 cluster.user().prompt()::asked,
-                cluster.hints()::command,
+                this::suggestion,
                 List::of,
                 Optional.empty());
         return ClusterStatus.of(request, clock);
@@ -322,5 +322,12 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 all.size() - asked.size(),
                 cluster.settings().cluster().etcd().compareHashes(),
                 () -> Connector.of(cluster.hosts().connector(found, connectTimeout)));
+    }
+
+    /** Only scheduled runs report to the overview of a fleet, so after a manual backup the cluster would stay critical there. */
+    private String suggestion(String... words) {
+        return cluster.member().isPresent() && List.of(words).equals(List.of("jangada", "backup", "create"))
+                ? cluster.hints().command("jangada", "schedule", "run")
+                : cluster.hints().command(words);
     }
 }
