@@ -1,5 +1,6 @@
 package dev.jangada.problem;
 
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -20,7 +21,13 @@ public final class PrintedTime {
 
     /** A time in a zone. */
     public static String of(Instant time, ZoneId zone) {
-        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ROOT).format(time.atZone(zone));
+        try {
+            return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ROOT)
+                    .format(time.atZone(zone));
+        } catch (DateTimeException outOfRange) {
+            // A message about a damaged document can quote any time.
+            return time.toString();
+        }
     }
 
     /** Whether a time that a user has specified is what an exact time is printed as, without its fraction of a second. */

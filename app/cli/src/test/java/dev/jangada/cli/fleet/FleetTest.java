@@ -257,7 +257,7 @@ class FleetTest {
         add("a");
 
         assertThat(fleet.jangada("status", "--cluster", "a").out())
-                .contains("jangada schedule run --fleet")
+                .contains("jangada schedule run --cluster a --fleet " + fleet.directory())
                 .doesNotContain("backup create");
     }
 

@@ -13,6 +13,7 @@ import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,10 +148,12 @@ class HostFindingsTest {
         assertThat(sentences(status("node1")))
                 .satisfiesExactly(
                         expired -> assertThat(expired)
-                                .startsWith("1 certificate on host node1 expired on 2026-11-27T00:00:00Z:"
+                                .startsWith("1 certificate on host node1 expired on "
+                                        + PrintedTime.of(Instant.parse("2026-11-27T00:00:00Z")) + ":"
                                         + " /etc/kubernetes/ssl/apiserver.crt."),
                         soon -> assertThat(soon)
-                                .isEqualTo("1 certificate on host node1 expires on 2026-12-20T00:00:00Z:"
+                                .isEqualTo("1 certificate on host node1 expires on "
+                                        + PrintedTime.of(Instant.parse("2026-12-20T00:00:00Z")) + ":"
                                         + " /etc/kubernetes/admin.conf. Renew it."),
                         advice -> assertThat(advice).endsWith("jangada certificates renew"));
     }

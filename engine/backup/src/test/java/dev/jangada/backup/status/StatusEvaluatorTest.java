@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.problem.PrintedTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.evidence.Evidence;
@@ -151,8 +152,8 @@ class StatusEvaluatorTest {
         assertThat(findings.worstFirst())
                 .extracting(finding -> finding.sentence().getMessage())
                 .containsExactly(
-                        "The certificate soon expires on 2026-12-27T12:00:00Z, in 29 days." + RENEW,
-                        "The certificate over expired on 2026-11-28T12:00:00Z." + RENEW);
+                        "The certificate soon expires on " + printed("2026-12-27T12:00:00Z") + ", in 29 days." + RENEW,
+                        "The certificate over expired on " + printed("2026-11-28T12:00:00Z") + "." + RENEW);
     }
 
     @Test
@@ -221,7 +222,7 @@ class StatusEvaluatorTest {
                             "DEGRADED verified-too-old");
             assertThat(backups(repository).worstFirst().get(1).sentence())
                     .hasMessageContainingAll(
-                            "is dated 2099-01-01T00:00:00Z",
+                            "is dated " + printed("2099-01-01T00:00:00Z"),
                             "jangada backup forget " + ahead.id().brief() + " -r here");
         }
     }
@@ -301,8 +302,8 @@ class StatusEvaluatorTest {
                 .extracting(
                         finding -> finding.severity() + " " + finding.sentence().getMessage())
                 .containsExactly(
-                        "NOTE The last scheduled run on this machine (2026-11-28T02:00:00Z) had errors: No room.",
-                        "NOTE The last scheduled run on this machine (2026-11-28T02:00:00Z) had a warning: No API.");
+                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z") + ") had errors: No room.",
+                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z") + ") had a warning: No API.");
         file.write(run(NOW.minus(Duration.ofHours(30))));
         assertThat(codes(runs(directory))).as("what is too old").isEmpty();
     }
@@ -392,4 +393,8 @@ class StatusEvaluatorTest {
             return Backup.of(written.id(), written.snapshot()).orElseThrow();
         }
     }
+
+private static String printed(String time) {
+return PrintedTime.of(Instant.parse(time));
+}
 }
