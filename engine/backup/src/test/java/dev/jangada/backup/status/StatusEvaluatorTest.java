@@ -1,6 +1,5 @@
 package dev.jangada.backup.status;
 
-import dev.jangada.problem.PrintedTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.evidence.Evidence;
@@ -23,6 +22,7 @@ import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.etcd.client.ResponseHeader;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.NodeAttributes;
@@ -302,8 +302,10 @@ class StatusEvaluatorTest {
                 .extracting(
                         finding -> finding.severity() + " " + finding.sentence().getMessage())
                 .containsExactly(
-                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z") + ") had errors: No room.",
-                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z") + ") had a warning: No API.");
+                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
+                                + ") had errors: No room.",
+                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
+                                + ") had a warning: No API.");
         file.write(run(NOW.minus(Duration.ofHours(30))));
         assertThat(codes(runs(directory))).as("what is too old").isEmpty();
     }
@@ -394,7 +396,7 @@ class StatusEvaluatorTest {
         }
     }
 
-private static String printed(String time) {
-return PrintedTime.of(Instant.parse(time));
-}
+    private static String printed(String time) {
+        return PrintedTime.of(Instant.parse(time));
+    }
 }

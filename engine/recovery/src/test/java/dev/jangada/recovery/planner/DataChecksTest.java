@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.plan.PlanMessage;
 import dev.jangada.recovery.plan.PlannedMember;
@@ -31,6 +32,7 @@ import dev.jangada.recovery.survey.MemberData.Condition;
 import dev.jangada.recovery.survey.MemberState;
 import dev.jangada.recovery.survey.Survey;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -345,7 +347,9 @@ class DataChecksTest {
         assertThat(MemberSummary.of(Plans.survey(stopped("a", 50), lost("b"), damaged("c", 60))))
                 .extracting(line -> line.in(Locale.ENGLISH))
                 .containsExactly(
-                        "a: etcd is not running; intact data (created 2025-01-01T00:00:00Z, revision 50, log index 60)",
+                        "a: etcd is not running; intact data (created "
+                                + PrintedTime.of(Instant.parse("2025-01-01T00:00:00Z"))
+                                + ", revision 50, log index 60)",
                         "b: etcd is not running; no data",
                         "c: etcd is not running; damaged data (log index 70)");
     }
