@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.AgedCertificates;
 import dev.jangada.lab.hosts.HostCluster;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.time.Instant;
 
 /** The repairs that every build runs. All others, and a kill after each step, are tagged {@code full}. */
 record RepairSample(RepairLab lab) {
+
+    private static final String REJECTED = "unknown flag: --leader-elekt";
 
     /** etcd cannot be queried with expired certificates, so its alarm is found only after their repair, which is killed and resumed. */
     void expiredCertificatesHideAnAlarm() {
@@ -46,14 +49,30 @@ record RepairSample(RepairLab lab) {
         String intact = host.read(manifest);
         String broken = host.shell("sed s/--leader-elect/--leader-elekt/ " + manifest
                 + " | tee /root/broken; cp /root/broken " + manifest);
-        lab.awaitCause("host-files-broken");
+        try {
+            awaitScheduler(host, REJECTED);
+            var _ = lab.killAfter(2, "recover", "run");
+            assertThat(host.read(manifest)).isEqualTo(intact);
+            awaitScheduler(host, "Starting Kubernetes Scheduler");
+            var _ = lab.succeeds("recover", "abort", "--yes");
+            assertThat(host.read(manifest)).isEqualToIgnoringNewLines(broken);
 
-        var _ = lab.killAfter(2, "recover", "run");
-        assertThat(host.read(manifest)).isEqualTo(intact);
-        var _ = lab.succeeds("recover", "abort", "--yes");
-        assertThat(host.read(manifest)).isEqualToIgnoringNewLines(broken);
+            awaitScheduler(host, REJECTED);
+            assertThat(lab.assertRepairs("host-files-broken").out()).contains("--leader-elekt");
+            assertThat(host.read(manifest)).isEqualTo(intact);
+        } finally {
+            // A failure must not fail the other tests on these hosts too.
+            var _ = host.shell(
+                    "! grep -q leader-elekt " + manifest + " || sed -i s/leader-elekt/leader-elect/ " + manifest);
+        }
+    }
 
-        assertThat(lab.assertRepairs("host-files-broken").out()).contains("--leader-elekt");
-        assertThat(host.read(manifest)).isEqualTo(intact);
+    /** Waits for a text in the newest log, because the kubelet applies the versions of a manifest one after the other. */
+    private void awaitScheduler(SystemdHost host, String text) {
+        String search = "grep -qF \"$0\" \"$(ls -t /var/log/pods/*/kube-scheduler/*.log | head -n 1)\"";
+        Wait.until(
+                Duration.ofMinutes(2),
+                () -> host.run("sh", "-c", search, text).exit() == 0,
+                () -> new IllegalStateException("kube-scheduler has not logged " + text + lab.logs()));
     }
 }

@@ -20,6 +20,9 @@ public record StaticPods(List<StaticPod> pods, List<String> invalidManifests) {
     /** A process that has run for this many seconds has recovered from whatever ended the previous one. */
     private static final long STABLE_SECONDS = 120;
 
+    /** A component rejects its flags within this time, even on a busy host. */
+    private static final long STARTUP_SECONDS = 10;
+
     /** What the API server and the controller manager log when a call to a webhook fails, or when discovery is incomplete. */
     private static final Pattern DEAD_BACKEND =
             Pattern.compile("webhook, failing (closed|open)|error occurred: failed calling webhook"
@@ -77,12 +80,23 @@ public record StaticPods(List<StaticPod> pods, List<String> invalidManifests) {
                 Flags.parse(Manifests.command(pod.spec().path("containers").path(0)));
         boolean reportsDeadBackend = logs.stream()
                 .anyMatch(log -> DEAD_BACKEND.matcher(log.getValue()).find());
-        if (process.isPresent()) {
-            Optional<String> previous = logs.stream()
-                    .skip(1)
-                    .findFirst()
-                    .filter(_ -> restarts > 0 && process.get().ageSeconds() < STABLE_SECONDS)
-                    .flatMap(log -> ExitReason.fatalLine(ExitReason.containerLines(log.getValue())));
+        List<List<String>> runs = logs.stream()
+                .map(log -> ExitReason.containerLines(log.getValue()))
+                .toList();
+        long age = process.map(HostProcess::ageSeconds).orElse(0L);
+        Optional<String> previous = runs.stream()
+                .skip(1)
+                .findFirst()
+                .filter(_ -> restarts > 0 && age < STABLE_SECONDS)
+                .flatMap(ExitReason::fatalLine);
+        // A container in a crash loop has a process for a moment. It has not yet read its flags if it has logged
+        // nothing,
+        // and it may have exited since the processes were listed.
+        Optional<String> crash = runs.stream()
+                .findFirst()
+                .filter(_ -> age < STARTUP_SECONDS)
+                .flatMap(newest -> newest.isEmpty() ? previous : ExitReason.fatalLine(newest));
+        if (process.isPresent() && crash.isEmpty()) {
             return new StaticPod(
                     pod.name(), pod.files(), flags, StaticPod.State.RUNNING, restarts, previous, reportsDeadBackend);
         }
@@ -92,9 +106,7 @@ public record StaticPods(List<StaticPod> pods, List<String> invalidManifests) {
                 flags,
                 logs.isEmpty() ? StaticPod.State.NOT_STARTED : StaticPod.State.EXITED,
                 restarts,
-                ExitReason.ofContainer(logs.stream()
-                        .map(log -> ExitReason.containerLines(log.getValue()))
-                        .toList()),
+                crash.or(() -> ExitReason.ofContainer(runs)),
                 reportsDeadBackend);
     }
 }

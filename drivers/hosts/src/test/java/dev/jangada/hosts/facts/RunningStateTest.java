@@ -75,6 +75,22 @@ class RunningStateTest {
     }
 
     @Test
+    void aCrashLoopLooksTheSameAtEveryMoment() {
+        String error = "Error: unknown flag: --x";
+        for (String process : List.of("", "== process 72 kube-scheduler 1\n")) {
+            for (String newest : List.of(log("kube-scheduler", 2), log("kube-scheduler", 2, error))) {
+                HostFacts facts = facts(manifest("s.yaml", "kube-scheduler", "--x")
+                        + process
+                        + newest
+                        + log("kube-scheduler", 1, error));
+                assertThat(facts.staticPods().pods())
+                        .extracting(StaticPod::state, StaticPod::lastError)
+                        .containsExactly(tuple(State.EXITED, Optional.of(error)));
+            }
+        }
+    }
+
+    @Test
     void onlyARunningPodThatIsStillRejectedHasARejection() {
         String[] rejected =
                 Collections.nCopies(5, "failed to list *v1.Pod: Unauthorized").toArray(String[]::new);

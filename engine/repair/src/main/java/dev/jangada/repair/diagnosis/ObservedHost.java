@@ -66,6 +66,14 @@ public record ObservedHost(Host host, HostFacts facts, Optional<EtcdMember> memb
         };
     }
 
+    /** Whether a component does not run, or has a process only for a moment of a crash loop. */
+    public boolean isDown(Component component) {
+        return !isRunning(component)
+                || pod(component)
+                        .filter(pod -> pod.isDown() && pod.lastError().isPresent())
+                        .isPresent();
+    }
+
     /** The log line that says why a component exited; also present if it was restarted after that within the last two minutes. */
     public Optional<String> lastError(Component component) {
         return switch (component) {
