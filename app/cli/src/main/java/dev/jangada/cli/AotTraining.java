@@ -103,6 +103,7 @@ public final class AotTraining {
                     kubeconfig);
             run(terminal, "restore", "--from", sample, "--volumes", "provision", "--yes", "--kubeconfig", empty);
             run(terminal, "serve", "--from", sample, "--", "true");
+            readFleet(terminal, scratch);
             connect(terminal, scratch);
             serve(terminal, scratch);
         }
@@ -131,6 +132,15 @@ public final class AotTraining {
                     "--etcd-endpoints",
                     etcd.url());
         }
+    }
+
+    /** The demo's directory is the only cluster of this fleet. It has reported no backup, so the exit code is not 0. */
+    private static void readFleet(Terminal terminal, Path scratch) throws IOException {
+        Path status = Files.createDirectories(scratch.resolve("jangada/demo/repository/status"));
+        Files.writeString(status.resolve("cluster.json"), """
+    {"mac":"%s","status":{"formatVersion":1,"cluster":"sample","writtenAt":"2026-01-02T03:04:05Z","tool":"jangada","backups":{}}}
+    """.formatted("0".repeat(64)));
+        Main.run(terminal, "status", "--fleet", scratch.resolve("jangada").toString());
     }
 
     /** Looks at hosts, which hang up soon. */

@@ -9,11 +9,13 @@ import dev.jangada.repository.backend.s3.S3Backend;
 import dev.jangada.repository.backend.s3.S3Location;
 import dev.jangada.repository.backend.s3.StatusClient;
 import dev.jangada.repository.documents.StatusFile;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,13 +27,14 @@ public final class SharedBackends implements AutoCloseable {
 
     private final Map<Server, S3Backend> clients = new ConcurrentHashMap<>();
     private final Map<Server, StatusClient> statusClients = new ConcurrentHashMap<>();
+    private final Map<FileVersion, String> caHashes = new ConcurrentHashMap<>();
 
     /** Returns the backend of a location, which needs no closing. */
     public Backend connect(RepositoryLocation location) {
         return switch (location) {
             case RepositoryLocation.Directory _ -> location.connect();
             case RepositoryLocation.Bucket(S3Location bucket) ->
-                clients.computeIfAbsent(Server.of(bucket), _ -> new S3Backend(bucket, MAX_CONNECTIONS))
+                clients.computeIfAbsent(server(bucket), _ -> new S3Backend(bucket, MAX_CONNECTIONS))
                         .sibling(bucket);
         };
     }
@@ -52,7 +55,7 @@ public final class SharedBackends implements AutoCloseable {
     private Optional<byte[]> tryToLoad(RepositoryLocation location, Handle handle) {
         return location instanceof RepositoryLocation.Bucket(S3Location bucket)
                 ? statusClients
-                        .computeIfAbsent(Server.of(bucket), _ -> new StatusClient(bucket))
+                        .computeIfAbsent(server(bucket), _ -> new StatusClient(bucket))
                         .tryToLoad(bucket, handle)
                 : Optional.empty();
     }
@@ -63,22 +66,32 @@ public final class SharedBackends implements AutoCloseable {
         clients.clear();
     }
 
-    /** What a client is bound to. Copies of a CA file count as the same file. */
-    private record Server(URI endpoint, String region, BucketLookup lookup, Optional<String> authorities) {
-        static Server of(S3Location bucket) {
-            return new Server(
-                    bucket.endpoint(),
-                    bucket.region(),
-                    bucket.lookup(),
-                    bucket.caFile().map(Server::content));
-        }
+    private Server server(S3Location bucket) {
+        return new Server(
+                bucket.endpoint(),
+                bucket.region(),
+                bucket.lookup(),
+                bucket.caFile().map(this::identity));
+    }
 
-        private static String content(Path file) {
-            try {
-                return Files.readString(file, StandardCharsets.ISO_8859_1);
-            } catch (IOException reportedByTheClient) {
-                return file.toString();
+    /** Each version of a file is read once, because all clusters may name the same large CA bundle. */
+    private String identity(Path file) {
+        try {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            var version = new FileVersion(file, attributes.lastModifiedTime(), attributes.size());
+            String hash = caHashes.get(version);
+            if (hash == null) {
+                hash = Id.of(Files.readAllBytes(file)).toString();
+                caHashes.put(version, hash);
             }
+            return hash;
+        } catch (IOException reportedByTheClient) {
+            return file.toString();
         }
     }
+
+    private record FileVersion(Path file, FileTime modified, long size) {}
+
+    /** What a client is bound to. Copies of a CA file count as the same file. */
+    private record Server(URI endpoint, String region, BucketLookup lookup, Optional<String> authorities) {}
 }

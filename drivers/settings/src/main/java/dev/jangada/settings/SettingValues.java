@@ -78,7 +78,7 @@ final class SettingValues {
                 list(ON_FAILURE));
     }
 
-    private NotifySettings notifications() {
+    NotifySettings notifications() {
         Optional<EmailSettings> email = text(EMAIL_HOST)
                 .flatMap(host -> text(EMAIL_FROM)
                         .map(from -> new EmailSettings(

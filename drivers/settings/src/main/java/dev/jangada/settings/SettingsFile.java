@@ -249,7 +249,7 @@ public final class SettingsFile {
         needs(Setting.EMAIL_HOST, Setting.EMAIL_TO);
         needs(Setting.EMAIL_USER, Setting.EMAIL_PASSWORD_FILE);
         needs(Setting.EMAIL_PASSWORD_FILE, Setting.EMAIL_USER);
-        values.settings().notifications().email().ifPresent(email -> {
+        values.notifications().email().ifPresent(email -> {
             if (!email.useTls() && email.user().isPresent()) {
                 add(Setting.EMAIL_TLS, SettingsMessage.PASSWORD_WITHOUT_TLS);
             }
@@ -265,11 +265,10 @@ public final class SettingsFile {
 
     /** A key with an invalid value has been reported already, and does not count as missing. */
     private void needs(Setting setting, Setting other) {
-        boolean isTold =
-                mistakes.inOrder().stream().anyMatch(mistake -> mistake.key().equals(other.key()));
-        if (values.line(other).isEmpty() && !isTold) {
-            values.line(setting)
-                    .ifPresent(line -> mistakes.add(line, setting.key(), SettingsMessage.NEEDS, other.key()));
-        }
+        values.line(setting)
+                .filter(_ -> values.line(other).isEmpty())
+                .filter(_ -> mistakes.inOrder().stream()
+                        .noneMatch(mistake -> mistake.key().equals(other.key())))
+                .ifPresent(line -> mistakes.add(line, setting.key(), SettingsMessage.NEEDS, other.key()));
     }
 }

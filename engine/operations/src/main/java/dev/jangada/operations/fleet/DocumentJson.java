@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Timestamps;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -52,7 +53,7 @@ final class DocumentJson {
     }
 
     static Instant time(JsonNode value) {
-        Instant time = Instant.parse(text(value));
+        Instant time = Timestamps.parse(text(value));
         if (time.isBefore(Instant.EPOCH) || time.isAfter(LATEST_TIME)) {
             throw new IllegalArgumentException("not a plausible time");
         }

@@ -3,6 +3,7 @@ package dev.jangada.repository.backend.s3;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.tls.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,12 +26,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -56,6 +56,7 @@ public final class StatusClient {
     private final AwsCredentialsProvider credentials;
     private final Optional<SSLSocketFactory> tls;
     private final boolean isUsable;
+    private volatile @Nullable DerivedKey derivedKey;
 
     /** Creates a client for the server, region and CA certificates of a location. */
     public StatusClient(S3Location server) {
@@ -121,8 +122,7 @@ public final class StatusClient {
     }
 
     /** Source: the S3 API reference, "Authenticating Requests: Using the Authorization Header (AWS Signature Version 4)". */
-    private static void sign(HttpURLConnection request, String region, AwsCredentials user)
-            throws GeneralSecurityException {
+    private void sign(HttpURLConnection request, String region, AwsCredentials user) throws GeneralSecurityException {
         URL url = request.getURL();
         String time = TIMESTAMP.format(Instant.now());
         var headers = new TreeMap<>(Map.of("x-amz-content-sha256", EMPTY_BODY_HASH, "x-amz-date", time));
@@ -139,16 +139,37 @@ public final class StatusClient {
         List<String> scope = List.of(time.substring(0, 8), region, "s3", "aws4_request");
         String signed =
                 String.join("\n", "AWS4-HMAC-SHA256", time, String.join("/", scope), sha256(canonical.toString()));
-        Mac hmac = Mac.getInstance("HmacSHA256");
-        byte[] mac = ("AWS4" + user.secretAccessKey()).getBytes(StandardCharsets.UTF_8);
-        for (String part : Stream.concat(scope.stream(), Stream.of(signed)).toList()) {
-            hmac.init(new SecretKeySpec(mac, hmac.getAlgorithm()));
-            mac = hmac.doFinal(part.getBytes(StandardCharsets.UTF_8));
-        }
+        byte[] mac = keyFor(user.secretAccessKey(), scope).sign(signed.getBytes(StandardCharsets.UTF_8));
         request.setRequestProperty(
                 "Authorization",
                 "AWS4-HMAC-SHA256 Credential=" + user.accessKeyId() + "/" + String.join("/", scope) + ", SignedHeaders="
                         + names + ", Signature=" + HexFormat.of().formatHex(mac));
+    }
+
+    private SigningKey keyFor(String secret, List<String> scope) {
+        DerivedKey known = derivedKey;
+        if (known == null || !known.secret.equals(secret) || !known.scope.equals(scope)) {
+            known = new DerivedKey(secret, scope);
+            derivedKey = known;
+        }
+        return known.key;
+    }
+
+    /** The key for the requests of one day. Not a record, which would print the secret. */
+    private static final class DerivedKey {
+        private final String secret;
+        private final List<String> scope;
+        private final SigningKey key;
+
+        DerivedKey(String secret, List<String> scope) {
+            this.secret = secret;
+            this.scope = scope;
+            var derived = new SigningKey(("AWS4" + secret).getBytes(StandardCharsets.UTF_8));
+            for (String part : scope) {
+                derived = new SigningKey(derived.sign(part.getBytes(StandardCharsets.UTF_8)));
+            }
+            this.key = derived;
+        }
     }
 
     private static String sha256(String text) throws GeneralSecurityException {
