@@ -21,8 +21,10 @@ public final class PrintedTime {
 
     /** A time in a zone. */
     public static String of(Instant time, ZoneId zone) {
+        // Most servers use UTC, and loading the names of all zones takes 15 ms.
+        String name = zone.getId().equals("UTC") || zone.getId().equals("Etc/UTC") ? "'UTC'" : "z";
         try {
-            return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ROOT)
+            return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss " + name, Locale.ROOT)
                     .format(time.atZone(zone));
         } catch (DateTimeException outOfRange) {
             // A message about a damaged document can quote any time.

@@ -2,7 +2,6 @@ package dev.jangada.protobuf;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -17,11 +16,7 @@ public final class ProtoSegmentReader {
     /** Returned by {@link #next} if the bytes are not valid protobuf. */
     public static final int MALFORMED = -1;
 
-    private static final ValueLayout.OfInt FIXED32 = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    private static final ValueLayout.OfLong FIXED64 =
-            ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-
-    private final MemorySegment bytes;
+    private final SegmentView bytes;
     private long at;
     private long end;
     private long number;
@@ -30,8 +25,13 @@ public final class ProtoSegmentReader {
 
     /** Reads a whole segment. */
     public ProtoSegmentReader(MemorySegment bytes) {
+        this(new SegmentView(bytes));
+    }
+
+    /** Reads the whole segment of a view. */
+    public ProtoSegmentReader(SegmentView bytes) {
         this.bytes = bytes;
-        this.end = bytes.byteSize();
+        this.end = bytes.segment().byteSize();
     }
 
     /** Moves to the message at this position of the segment. */
@@ -66,7 +66,7 @@ public final class ProtoSegmentReader {
     private boolean varint() {
         long value = 0;
         for (int shift = 0; shift < 64 && at < end; shift += 7) {
-            byte next = bytes.get(ValueLayout.JAVA_BYTE, at++);
+            byte next = bytes.getByte(at++);
             value |= (next & 0x7FL) << shift;
             if (next >= 0) {
                 number = value;
@@ -80,7 +80,7 @@ public final class ProtoSegmentReader {
         if (end - at < width) {
             return false;
         }
-        number = width == 8 ? bytes.get(FIXED64, at) : bytes.get(FIXED32, at);
+        number = width == 8 ? bytes.getLong(at) : bytes.getInt(at);
         at += width;
         return true;
     }
@@ -115,7 +115,7 @@ public final class ProtoSegmentReader {
 
     /** The bytes of a string or message, without copying them; empty for other types. */
     public MemorySegment bytes() {
-        return isBytes() ? bytes.asSlice(start, number) : MemorySegment.ofArray(new byte[0]);
+        return isBytes() ? bytes.segment().asSlice(start, number) : MemorySegment.ofArray(new byte[0]);
     }
 
     /** A copy of the bytes of a field. */

@@ -17,6 +17,9 @@ public final class CommandTree {
     private final boolean all;
     private final List<String> words;
 
+    /** How many leading arguments have selected a command. */
+    private int selected;
+
     private CommandTree(boolean all, List<String> words) {
         this.all = all;
         this.words = words;
@@ -60,11 +63,12 @@ public final class CommandTree {
 
         /** The command with the subcommands. */
         public CommandLine line() {
-            // If the first argument is one of them, the others cannot be meant: "etcd status" does not need "status".
-            List<String> meant =
-                    !words.isEmpty() && subcommands.containsKey(words.getFirst()) ? words.subList(0, 1) : words;
+            // The leading arguments select commands, so their siblings are needed neither for help nor for corrections.
+            if (!all && selected < words.size() && subcommands.containsKey(words.get(selected))) {
+                subcommands.keySet().retainAll(List.of(words.get(selected++)));
+            }
             subcommands.forEach((name, made) ->
-                    line.addSubcommand(name, all || meant.contains(name) ? made.get() : CommandSpec.create()));
+                    line.addSubcommand(name, all || words.contains(name) ? made.get() : CommandSpec.create()));
             return line;
         }
     }

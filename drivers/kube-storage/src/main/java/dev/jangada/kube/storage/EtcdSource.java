@@ -91,6 +91,11 @@ public final class EtcdSource implements ObjectSource {
         return catalog;
     }
 
+    /** The number of stored objects of a kind. */
+    public int count(GroupKind kind) {
+        return storedKinds.find(kind).map(StoredKinds.StoredKind::objects).orElse(0);
+    }
+
     /** The revision that is read. */
     public long revision() {
         return keys.revision();

@@ -151,13 +151,20 @@ final class ObjectCapture {
         try {
             var _ = Capture.run(
                     source,
-                    kinds,
+                    source instanceof EtcdSource etcd ? largestFirst(etcd, kinds) : kinds,
                     request.selection(),
                     request.parallelism(),
                     kind -> java.util.Objects.requireNonNull(writers.get(kind.groupKind())));
         } catch (Capture.WriteFailure e) {
             throw e.problem();
         }
+    }
+
+    /** One thread compares a kind with the parent backup, so a large one at the end would leave the other cores idle. */
+    private static List<ResourceKind> largestFirst(EtcdSource etcd, List<ResourceKind> kinds) {
+        return kinds.stream()
+                .sorted(Comparator.comparingInt(kind -> -etcd.count(kind.groupKind())))
+                .toList();
     }
 
     /** The kind with the names that the API reports: etcd does not hold short names. */

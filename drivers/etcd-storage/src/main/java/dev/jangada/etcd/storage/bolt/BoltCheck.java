@@ -71,7 +71,7 @@ public record BoltCheck(List<Fault> faults, boolean complete, long pages, long r
                         Fault.of(file.name(), page, (long) page * file.meta().pageSize(), BoltMessage.BAD_META, page));
             }
         }
-        Buckets buckets = Buckets.of(file, faults);
+        Buckets buckets = file.knownStructure().map(Buckets::copy).orElseGet(() -> Buckets.of(file, faults));
         checkRoot(file, buckets.root(), faults);
         long records = 0;
         for (Bucket bucket : buckets.all()) {
@@ -134,6 +134,7 @@ public record BoltCheck(List<Fault> faults, boolean complete, long pages, long r
             record.check(bucket, page, element, faults);
         }
         if (!bucket.inline()) {
+            var _ = bucket.file().checkedPages().mark(page.id());
             checkRange(bucket.file(), bucket.tree(), leaf, page, faults);
         }
         return page.count();

@@ -3,10 +3,10 @@ package dev.jangada.etcd.storage.bolt;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.protobuf.SegmentView;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +33,7 @@ public final class BoltFile implements AutoCloseable {
     private final String name;
     private final Arena arena;
     private final MemorySegment bytes;
+    private final SegmentView view;
     private final List<Meta> metas;
     private final boolean trailer;
     private final PageBitmap checkedPages;
@@ -42,6 +43,7 @@ public final class BoltFile implements AutoCloseable {
         this.name = name;
         this.arena = arena;
         this.bytes = bytes;
+        this.view = new SegmentView(bytes);
         this.metas = Meta.of(bytes);
         if (metas.isEmpty()) {
             throw new Problem(ExitCode.CORRUPT, BoltMessage.NOT_BOLT, name);
@@ -138,6 +140,11 @@ public final class BoltFile implements AutoCloseable {
         return bytes;
     }
 
+    /** Returns the same content, for reading many numbers. */
+    public SegmentView view() {
+        return view;
+    }
+
     /** Returns the current meta page. */
     public Meta meta() {
         return metas.getFirst();
@@ -202,6 +209,11 @@ public final class BoltFile implements AutoCloseable {
         return PageUsage.of(this, structure());
     }
 
+    /** Returns the buckets, if they have already been read, and so have no fault. */
+    synchronized Optional<Buckets> knownStructure() {
+        return Optional.ofNullable(buckets);
+    }
+
     private synchronized Buckets structure() {
         if (buckets == null) {
             buckets = read(() -> Buckets.of(this, new Faults.Thrown()));
@@ -211,24 +223,24 @@ public final class BoltFile implements AutoCloseable {
 
     /** Returns where the key of an element starts. The element must have been verified. */
     public long keyStart(long element) {
-        return element + Integer.toUnsignedLong(bytes.get(BoltFormat.U32, element + 4));
+        return element + Integer.toUnsignedLong(view.getInt(element + 4));
     }
 
     /** Returns the length of an element's key in bytes. */
     public int keyLength(long element) {
-        return bytes.get(BoltFormat.U32, element + 8);
+        return view.getInt(element + 8);
     }
 
     /** Returns the length of an element's value in bytes; the value follows the key. */
     public int valueLength(long element) {
-        return bytes.get(BoltFormat.U32, element + 12);
+        return view.getInt(element + 12);
     }
 
     /** Copies bytes out of the file. */
     public byte[] copy(long start, int length) {
         byte[] copy = new byte[length];
         return read(() -> {
-            MemorySegment.copy(bytes, ValueLayout.JAVA_BYTE, start, copy, 0, length);
+            view.copy(start, copy, length);
             return copy;
         });
     }

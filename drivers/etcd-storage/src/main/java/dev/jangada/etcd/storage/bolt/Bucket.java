@@ -15,18 +15,20 @@ public final class Bucket {
 
     private final BoltFile file;
     private final byte[] name;
+    private final String nameText;
     private final @Nullable Page inline;
     private final PageTree tree;
 
     Bucket(BoltFile file, byte[] name, @Nullable Page inline, PageTree tree) {
         this.file = file;
         this.name = name;
+        this.nameText = new String(name, StandardCharsets.UTF_8);
         this.inline = inline;
         this.tree = tree;
     }
 
     public String name() {
-        return new String(name, StandardCharsets.UTF_8);
+        return nameText;
     }
 
     public byte[] nameBytes() {

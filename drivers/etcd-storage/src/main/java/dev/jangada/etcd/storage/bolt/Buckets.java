@@ -62,4 +62,9 @@ record Buckets(List<Bucket> all, PageTree root, PageBitmap usedPages) {
             found.add(new Bucket(file, name, inline, PageTree.NONE));
         }
     }
+
+    /** Returns a copy in which further pages can be marked. */
+    Buckets copy() {
+        return new Buckets(all, root, usedPages.copy());
+    }
 }

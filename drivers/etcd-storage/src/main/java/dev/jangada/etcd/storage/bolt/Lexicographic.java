@@ -1,5 +1,6 @@
 package dev.jangada.etcd.storage.bolt;
 
+import dev.jangada.protobuf.SegmentView;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
@@ -35,5 +36,25 @@ public final class Lexicographic {
         return Integer.compare(
                 one.get(ValueLayout.JAVA_BYTE, oneStart + at) & 0xff,
                 other.get(ValueLayout.JAVA_BYTE, otherStart + at) & 0xff);
+    }
+
+    /** Compares two keys in one file. */
+    public static int compare(SegmentView bytes, long oneStart, int oneLength, long otherStart, int otherLength) {
+        int common = Math.min(oneLength, otherLength);
+        int at = 0;
+        for (; at <= common - Long.BYTES; at += Long.BYTES) {
+            long one = bytes.getLong(oneStart + at);
+            long other = bytes.getLong(otherStart + at);
+            if (one != other) {
+                return Long.compareUnsigned(Long.reverseBytes(one), Long.reverseBytes(other));
+            }
+        }
+        for (; at < common; at++) {
+            int order = Byte.compareUnsigned(bytes.getByte(oneStart + at), bytes.getByte(otherStart + at));
+            if (order != 0) {
+                return order;
+            }
+        }
+        return Integer.compare(oneLength, otherLength);
     }
 }

@@ -3,10 +3,8 @@ package dev.jangada.etcd.storage.bolt;
 import static dev.jangada.etcd.storage.bolt.BoltFormat.ELEMENT;
 import static dev.jangada.etcd.storage.bolt.BoltFormat.HEADER;
 import static dev.jangada.etcd.storage.bolt.BoltFormat.U16;
-import static dev.jangada.etcd.storage.bolt.BoltFormat.U32;
-import static dev.jangada.etcd.storage.bolt.BoltFormat.U64;
 
-import java.lang.foreign.MemorySegment;
+import dev.jangada.protobuf.SegmentView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Page {
 
     private final BoltFile file;
-    private final MemorySegment bytes;
+    private final SegmentView bytes;
     private final long id;
     private final long start;
     private final long length;
@@ -25,7 +23,7 @@ public final class Page {
 
     private Page(BoltFile file, long id, long start, long length, int count, boolean leaf) {
         this.file = file;
-        this.bytes = file.bytes();
+        this.bytes = file.view();
         this.id = id;
         this.start = start;
         this.length = length;
@@ -40,13 +38,13 @@ public final class Page {
         if (id < 2 || id >= meta.end()) {
             return Fault.of(file.name(), -1, 0, BoltMessage.PAGE_OUTSIDE, Long.toUnsignedString(id), meta.end());
         }
-        MemorySegment bytes = file.bytes();
+        SegmentView bytes = file.view();
         long start = id * meta.pageSize();
-        if (bytes.get(U64, start) != id) {
-            return fault(file, id, start, BoltMessage.PAGE_WRONG_ID, Long.toUnsignedString(bytes.get(U64, start)));
+        if (bytes.getLong(start) != id) {
+            return fault(file, id, start, BoltMessage.PAGE_WRONG_ID, Long.toUnsignedString(bytes.getLong(start)));
         }
         // Reads flags, count and overflow at once, for speed: this is done for every page of a file.
-        long word = bytes.get(U64, start + 8);
+        long word = bytes.getLong(start + 8);
         int flags = (int) (word & 0xFFFF);
         if (flags != BoltFormat.LEAF && flags != BoltFormat.BRANCH) {
             return fault(file, id, start + 8, BoltMessage.PAGE_WRONG_TYPE, Integer.toHexString(flags));
@@ -68,10 +66,10 @@ public final class Page {
 
     /** Returns a page for which {@link #fault} has returned null. */
     static Page at(BoltFile file, long id) {
-        MemorySegment bytes = file.bytes();
+        SegmentView bytes = file.view();
         int pageSize = file.meta().pageSize();
         long start = id * pageSize;
-        long word = bytes.get(U64, start + 8);
+        long word = bytes.getLong(start + 8);
         return new Page(
                 file,
                 id,
@@ -83,22 +81,22 @@ public final class Page {
 
     /** Verifies the page header of an inline bucket. */
     static @Nullable Fault inlineFault(BoltFile file, long outer, long start, long length) {
-        MemorySegment bytes = file.bytes();
+        SegmentView bytes = file.view();
         if (length < HEADER) {
             return fault(file, outer, start, BoltMessage.BUCKET_SHORT, 0, length);
         }
-        if (bytes.get(U64, start) != 0) {
-            return fault(file, outer, start, BoltMessage.PAGE_WRONG_ID, Long.toUnsignedString(bytes.get(U64, start)));
+        if (bytes.getLong(start) != 0) {
+            return fault(file, outer, start, BoltMessage.PAGE_WRONG_ID, Long.toUnsignedString(bytes.getLong(start)));
         }
-        if (bytes.get(U16, start + 8) != BoltFormat.LEAF) {
-            int flags = Short.toUnsignedInt(bytes.get(U16, start + 8));
+        if (file.bytes().get(U16, start + 8) != BoltFormat.LEAF) {
+            int flags = Short.toUnsignedInt(file.bytes().get(U16, start + 8));
             return fault(file, outer, start + 8, BoltMessage.PAGE_WRONG_TYPE, Integer.toHexString(flags));
         }
-        int count = Short.toUnsignedInt(bytes.get(U16, start + 10));
+        int count = Short.toUnsignedInt(file.bytes().get(U16, start + 10));
         if (HEADER + (long) count * ELEMENT > length) {
             return fault(file, outer, start + 10, BoltMessage.PAGE_COUNT, count);
         }
-        long more = Integer.toUnsignedLong(bytes.get(U32, start + 12));
+        long more = Integer.toUnsignedLong(bytes.getInt(start + 12));
         return more == 0 ? null : fault(file, outer, start + 12, BoltMessage.PAGE_TOO_LONG, more);
     }
 
@@ -145,25 +143,25 @@ public final class Page {
     /** Returns where the key of element {@code i} starts. */
     public long keyStart(int i) {
         long element = element(i);
-        return element + Integer.toUnsignedLong(bytes.get(U32, leaf ? element + 4 : element));
+        return element + Integer.toUnsignedLong(bytes.getInt(leaf ? element + 4 : element));
     }
 
     /** Returns the length of the key of element {@code i} in bytes. */
     public int keyLength(int i) {
-        return bytes.get(U32, element(i) + (leaf ? 8 : 4));
+        return bytes.getInt(element(i) + (leaf ? 8 : 4));
     }
 
     /** Returns the length of the value of element {@code i} of a leaf in bytes; the value follows its key. */
     public int valueLength(int i) {
-        return bytes.get(U32, element(i) + 12);
+        return bytes.getInt(element(i) + 12);
     }
 
     boolean isBucket(int i) {
-        return bytes.get(U32, element(i)) == BoltFormat.IS_BUCKET;
+        return bytes.getInt(element(i)) == BoltFormat.IS_BUCKET;
     }
 
     long child(int i) {
-        return bytes.get(U64, element(i) + 8);
+        return bytes.getLong(element(i) + 8);
     }
 
     /** Returns where the data of element {@code i} ends. */
@@ -178,9 +176,9 @@ public final class Page {
     @Nullable
     Fault elementFault(int i) {
         long element = element(i);
-        long position = Integer.toUnsignedLong(bytes.get(U32, leaf ? element + 4 : element));
-        long keyLength = Integer.toUnsignedLong(bytes.get(U32, element + (leaf ? 8 : 4)));
-        long valueLength = leaf ? Integer.toUnsignedLong(bytes.get(U32, element + 12)) : 0;
+        long position = Integer.toUnsignedLong(bytes.getInt(leaf ? element + 4 : element));
+        long keyLength = Integer.toUnsignedLong(bytes.getInt(element + (leaf ? 8 : 4)));
+        long valueLength = leaf ? Integer.toUnsignedLong(bytes.getInt(element + 12)) : 0;
         if (keyLength < 1 || keyLength > BoltFormat.LONGEST_KEY) {
             return fault(file, id, element, BoltMessage.KEY_LENGTH, i, keyLength);
         }
@@ -194,7 +192,7 @@ public final class Page {
             if (keyStart < end(i - 1)) {
                 return fault(file, id, element, BoltMessage.ELEMENT_OVERLAPS, i);
             }
-            if (Lexicographic.compare(bytes, keyStart(i - 1), keyLength(i - 1), bytes, keyStart, keyLength) >= 0) {
+            if (Lexicographic.compare(bytes, keyStart(i - 1), keyLength(i - 1), keyStart, (int) keyLength) >= 0) {
                 return fault(file, id, keyStart, BoltMessage.KEY_ORDER, i);
             }
         }

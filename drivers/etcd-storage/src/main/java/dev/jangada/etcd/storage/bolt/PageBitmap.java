@@ -39,4 +39,12 @@ final class PageBitmap {
         }
         return count;
     }
+
+    PageBitmap copy() {
+        var copy = new PageBitmap(64L * bits.length());
+        for (int i = 0; i < bits.length(); i++) {
+            copy.bits.set(i, bits.get(i));
+        }
+        return copy;
+    }
 }

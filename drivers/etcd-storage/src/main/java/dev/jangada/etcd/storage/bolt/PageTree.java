@@ -155,10 +155,10 @@ final class PageTree {
     }
 
     private static int compare(BoltFile file, Page page, int i, long branchElement) {
-        var bytes = file.bytes();
-        long key = branchElement + Integer.toUnsignedLong(bytes.get(BoltFormat.U32, branchElement));
-        int length = bytes.get(BoltFormat.U32, branchElement + 4);
-        return Lexicographic.compare(bytes, page.keyStart(i), page.keyLength(i), bytes, key, length);
+        var bytes = file.view();
+        long key = branchElement + Integer.toUnsignedLong(bytes.getInt(branchElement));
+        int length = bytes.getInt(branchElement + 4);
+        return Lexicographic.compare(bytes, page.keyStart(i), page.keyLength(i), key, length);
     }
 
     /** The pages of one level. Leaves are marked by inverted bits. */

@@ -1,7 +1,6 @@
 package dev.jangada.etcd.storage.mvcc;
 
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import dev.jangada.protobuf.SegmentView;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -9,7 +8,6 @@ import java.nio.ByteOrder;
 /** Computes a fast 64-bit hash of keys, with the same result for arrays and mapped files. */
 final class ByteHash {
 
-    private static final ValueLayout.OfLong WORD = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private ByteHash() {}
@@ -18,18 +16,18 @@ final class ByteHash {
      * Computes the hash of a segment. {@code seed} is random, so that nobody can write keys with the same hash on
      * purpose.
      */
-    static long of(MemorySegment bytes, long start, int length, long seed) {
+    static long of(SegmentView bytes, long start, int length, long seed) {
         long hash = seed ^ length;
         long end = start + length;
         for (long at = start; at + 8 <= end; at += 8) {
-            hash = mix(hash ^ bytes.get(WORD, at));
+            hash = mix(hash ^ bytes.getLong(at));
         }
         if (length >= 8) {
-            return (length & 7) == 0 ? hash : mix(hash ^ bytes.get(WORD, end - 8));
+            return (length & 7) == 0 ? hash : mix(hash ^ bytes.getLong(end - 8));
         }
         long rest = 0;
         for (long at = start; at < end; at++) {
-            rest = rest << 8 | bytes.get(ValueLayout.JAVA_BYTE, at) & 0xff;
+            rest = rest << 8 | bytes.getByte(at) & 0xff;
         }
         return mix(hash ^ rest);
     }

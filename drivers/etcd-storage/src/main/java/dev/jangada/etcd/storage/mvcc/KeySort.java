@@ -2,9 +2,7 @@ package dev.jangada.etcd.storage.mvcc;
 
 import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.Parts;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
+import dev.jangada.protobuf.SegmentView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,8 +19,6 @@ final class KeySort {
     private static final int MANY = 1 << 14;
 
     private static final long[] NONE = {};
-
-    private static final ValueLayout.OfLong WORD = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     private final BoltFile file;
     private final long[] records;
@@ -81,7 +77,7 @@ final class KeySort {
 
         private final RecordView one = new RecordView(file);
         private final RecordView other = new RecordView(file);
-        private final MemorySegment bytes = file.bytes();
+        private final SegmentView bytes = file.view();
 
         void sort(Range range) {
             var pending = new ArrayList<>(List.of(range));
@@ -133,11 +129,11 @@ final class KeySort {
             int rest = one.keyLength - depth;
             long at = one.keyStart + depth;
             if (rest >= 8) {
-                return bytes.get(WORD, at) ^ Long.MIN_VALUE;
+                return bytes.getBigEndianLong(at) ^ Long.MIN_VALUE;
             }
             long word = 0;
             for (int i = 0; i < rest; i++) {
-                word |= (bytes.get(ValueLayout.JAVA_BYTE, at + i) & 0xffL) << 56 - 8 * i;
+                word |= (bytes.getByte(at + i) & 0xffL) << 56 - 8 * i;
             }
             return word ^ Long.MIN_VALUE;
         }

@@ -3,7 +3,6 @@ package dev.jangada.etcd.storage.mvcc;
 import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.Page;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -65,7 +64,7 @@ final class LeafScan {
     void begin(Page next) {
         page = next;
         copied = (int) Math.min(next.length(), copy.length);
-        MemorySegment.copy(file.bytes(), ValueLayout.JAVA_BYTE, next.start(), copy, 0, copied);
+        file.view().copy(next.start(), copy, copied);
         count = next.count();
         at = -1;
         usual = true;
@@ -164,7 +163,7 @@ final class LeafScan {
     /** Returns a hash of the key. */
     long hash(long seed) {
         return key == null
-                ? ByteHash.of(file.bytes(), keyStart, keyLength, seed)
+                ? ByteHash.of(file.view(), keyStart, keyLength, seed)
                 : ByteHash.of(key, keyAt, keyLength, seed);
     }
 

@@ -1,8 +1,6 @@
 package dev.jangada.etcd.storage.mvcc;
 
 import dev.jangada.etcd.storage.bolt.Parts;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -119,7 +117,7 @@ record LiveKeyStats(long keys, long bumps, long bytes, List<PrefixStats> prefixe
 
         private byte[] copy(long start, int length) {
             byte[] bytes = new byte[length];
-            MemorySegment.copy(mvcc.file().bytes(), ValueLayout.JAVA_BYTE, start, bytes, 0, length);
+            mvcc.file().view().copy(start, bytes, length);
             return bytes;
         }
 

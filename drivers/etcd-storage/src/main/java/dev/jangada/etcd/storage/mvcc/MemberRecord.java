@@ -45,7 +45,7 @@ public record MemberRecord(long id, String name, List<String> peerUrls, List<Str
                 String field = parser.currentName();
                 JsonToken value = parser.nextToken();
                 switch (field) {
-                    case "id" -> id = parser.getBigIntegerValue().longValue();
+                    case "id" -> id = id(parser);
                     case "name" -> name = parser.getText();
                     case "peerURLs" -> peers = texts(parser, value);
                     case "clientURLs" -> clients = texts(parser, value);
@@ -59,6 +59,13 @@ public record MemberRecord(long id, String name, List<String> peerUrls, List<Str
         } catch (IOException notJson) {
             return null;
         }
+    }
+
+    /** Loading Jackson's parser for large numbers would take 15 ms. */
+    private static long id(JsonParser parser) throws IOException {
+        return parser.hasToken(JsonToken.VALUE_NUMBER_INT)
+                ? new BigInteger(parser.getText()).longValue()
+                : parser.getLongValue();
     }
 
     private static List<String> texts(JsonParser parser, JsonToken value) throws IOException {

@@ -206,7 +206,7 @@ final class NewestRecords {
     }
 
     private long hash(RecordView view) {
-        return ByteHash.of(file.bytes(), view.keyStart, view.keyLength, seed);
+        return ByteHash.of(file.view(), view.keyStart, view.keyLength, seed);
     }
 
     /** One of many hash tables, so that threads rarely need the same one. */

@@ -4,9 +4,7 @@ import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.Fault;
 import dev.jangada.etcd.storage.bolt.Lexicographic;
 import dev.jangada.protobuf.ProtoSegmentReader;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
+import dev.jangada.protobuf.SegmentView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordView {
 
-    private static final ValueLayout.OfLong BIG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-
     /** Length of an encoded revision: main, an underscore, sub. */
     static final int REVISION = 17;
 
     private final BoltFile file;
-    private final MemorySegment bytes;
+    private final SegmentView bytes;
     private final ProtoSegmentReader fields;
 
     long element;
@@ -40,17 +36,17 @@ final class RecordView {
 
     RecordView(BoltFile file) {
         this.file = file;
-        this.bytes = file.bytes();
+        this.bytes = file.view();
         this.fields = new ProtoSegmentReader(bytes);
     }
 
     /** Reads the main revision of an element. */
     static long main(BoltFile file, long element) {
-        return file.bytes().get(BIG, file.keyStart(element));
+        return file.view().getBigEndianLong(file.keyStart(element));
     }
 
     static long sub(BoltFile file, long element) {
-        return file.bytes().get(BIG, file.keyStart(element) + 9);
+        return file.view().getBigEndianLong(file.keyStart(element) + 9);
     }
 
     /** Reads the revision; returns null if it is valid. */
@@ -62,11 +58,11 @@ final class RecordView {
         if (length != REVISION && length != REVISION + 1) {
             return MvccMessage.REVISION_LENGTH;
         }
-        main = bytes.get(BIG, start);
-        sub = bytes.get(BIG, start + 9);
+        main = bytes.getBigEndianLong(start);
+        sub = bytes.getBigEndianLong(start + 9);
         tombstone = length == REVISION + 1;
-        return bytes.get(ValueLayout.JAVA_BYTE, start + 8) != '_'
-                        || tombstone && bytes.get(ValueLayout.JAVA_BYTE, start + REVISION) != 't'
+        return bytes.getByte(start + 8) != '_'
+                        || tombstone && bytes.getByte(start + REVISION) != 't'
                         || main < 0
                         || sub < 0
                 ? MvccMessage.REVISION_FORM
@@ -193,12 +189,11 @@ final class RecordView {
     }
 
     int compareKey(RecordView other) {
-        return Lexicographic.compare(bytes, keyStart, keyLength, other.bytes, other.keyStart, other.keyLength);
+        return Lexicographic.compare(bytes, keyStart, keyLength, other.keyStart, other.keyLength);
     }
 
     /** Whether the key is equal to some bytes of the mapped file. */
     boolean hasKey(long start, int length) {
-        return keyLength == length
-                && MemorySegment.mismatch(bytes, keyStart, keyStart + length, bytes, start, start + length) < 0;
+        return keyLength == length && Lexicographic.compare(bytes, keyStart, length, start, length) == 0;
     }
 }
