@@ -3,6 +3,7 @@ package dev.jangada.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,7 +14,6 @@ public final class Bench {
     private static final List<String> ALL = List.of(
             "capture",
             "guide",
-            "plan",
             "restore",
             "etcd",
             "extract",
@@ -55,9 +55,19 @@ public final class Bench {
             bench.run(arguments[0], sizes);
             return;
         }
+        // A whole run takes hours, so one failure does not end it.
+        var failed = new ArrayList<String>();
         for (String name : ALL) {
             System.out.println("\n## " + name + "\n");
-            bench.run(name, List.of());
+            try {
+                bench.run(name, List.of());
+            } catch (IOException | RuntimeException e) {
+                System.err.println(name + " failed: " + e);
+                failed.add(name);
+            }
+        }
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException("failed benchmarks: " + failed);
         }
     }
 
@@ -98,7 +108,7 @@ public final class Bench {
             default ->
                 throw new IllegalArgumentException(
                         "no benchmark " + name + "; there are all, " + String.join(", ", ALL)
-                                + ", baseline, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
+                                + ", baseline, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
         }
     }
 
