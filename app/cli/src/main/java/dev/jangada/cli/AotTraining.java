@@ -138,8 +138,8 @@ public final class AotTraining {
     private static void readFleet(Terminal terminal, Path scratch) throws IOException {
         Path status = Files.createDirectories(scratch.resolve("jangada/demo/repository/status"));
         Files.writeString(status.resolve("cluster.json"), """
-    {"mac":"%s","status":{"formatVersion":1,"cluster":"sample","writtenAt":"2026-01-02T03:04:05Z","tool":"jangada","backups":{}}}
-    """.formatted("0".repeat(64)));
+            {"mac":"%s","status":{"formatVersion":1,"cluster":"sample","writtenAt":"2026-01-02T03:04:05Z","tool":"jangada","backups":{}}}
+            """.formatted("0".repeat(64)));
         Main.run(terminal, "status", "--fleet", scratch.resolve("jangada").toString());
     }
 

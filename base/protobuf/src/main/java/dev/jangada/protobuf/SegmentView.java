@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Reads little-endian numbers from a memory segment of any size. The segment's own methods go through method handles, which are several
- * times slower than a buffer until the JIT has optimized them, and most commands end before that. Thread-safe.
+ * Reads little-endian numbers from a memory segment of any size. The segment's own methods go through method handles, which are
+ * slower than a buffer until the JIT has optimized them, and most commands end before that. Thread-safe.
  */
 public final class SegmentView {
 

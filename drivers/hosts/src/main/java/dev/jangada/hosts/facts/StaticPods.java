@@ -89,9 +89,8 @@ public record StaticPods(List<StaticPod> pods, List<String> invalidManifests) {
                 .findFirst()
                 .filter(_ -> restarts > 0 && age < STABLE_SECONDS)
                 .flatMap(ExitReason::fatalLine);
-        // A container in a crash loop has a process for a moment. It has not yet read its flags if it has logged
-        // nothing,
-        // and it may have exited since the processes were listed.
+        // A container in a crash loop has a process for a moment. If it has logged nothing, it has not yet read
+        // its flags. It may also have exited since the processes were listed.
         Optional<String> crash = runs.stream()
                 .findFirst()
                 .filter(_ -> age < STARTUP_SECONDS)
