@@ -3,7 +3,6 @@ package dev.jangada.repository.backend.s3;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
-import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.tls.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +25,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -139,14 +140,14 @@ public final class StatusClient {
         List<String> scope = List.of(time.substring(0, 8), region, "s3", "aws4_request");
         String signed =
                 String.join("\n", "AWS4-HMAC-SHA256", time, String.join("/", scope), sha256(canonical.toString()));
-        byte[] mac = keyFor(user.secretAccessKey(), scope).sign(signed.getBytes(StandardCharsets.UTF_8));
+        byte[] mac = hmac(keyFor(user.secretAccessKey(), scope), signed);
         request.setRequestProperty(
                 "Authorization",
                 "AWS4-HMAC-SHA256 Credential=" + user.accessKeyId() + "/" + String.join("/", scope) + ", SignedHeaders="
                         + names + ", Signature=" + HexFormat.of().formatHex(mac));
     }
 
-    private SigningKey keyFor(String secret, List<String> scope) {
+    private byte[] keyFor(String secret, List<String> scope) throws GeneralSecurityException {
         DerivedKey known = derivedKey;
         if (known == null || !known.secret.equals(secret) || !known.scope.equals(scope)) {
             known = new DerivedKey(secret, scope);
@@ -159,14 +160,14 @@ public final class StatusClient {
     private static final class DerivedKey {
         private final String secret;
         private final List<String> scope;
-        private final SigningKey key;
+        private final byte[] key;
 
-        DerivedKey(String secret, List<String> scope) {
+        DerivedKey(String secret, List<String> scope) throws GeneralSecurityException {
             this.secret = secret;
             this.scope = scope;
-            var derived = new SigningKey(("AWS4" + secret).getBytes(StandardCharsets.UTF_8));
+            byte[] derived = ("AWS4" + secret).getBytes(StandardCharsets.UTF_8);
             for (String part : scope) {
-                derived = new SigningKey(derived.sign(part.getBytes(StandardCharsets.UTF_8)));
+                derived = hmac(derived, part);
             }
             this.key = derived;
         }
@@ -175,5 +176,11 @@ public final class StatusClient {
     private static String sha256(String text) throws GeneralSecurityException {
         return HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+        Mac hmac = Mac.getInstance("HmacSHA256");
+        hmac.init(new SecretKeySpec(key, hmac.getAlgorithm()));
+        return hmac.doFinal(text.getBytes(StandardCharsets.UTF_8));
     }
 }
