@@ -3,11 +3,14 @@ package dev.jangada.kube.cluster.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.Standalone;
+import dev.jangada.lab.fault.Fault;
+import dev.jangada.lab.fault.FaultProxy;
 import dev.jangada.lab.source.FakeSource;
 import java.util.List;
 import java.util.Set;
@@ -57,28 +60,8 @@ class VolumeDeletionTest extends VolumeTarget {
 
     @Test
     void aStatefulSetThatTakesItsClaimsAlongLeavesTheData() {
-        ObjectNode set = Made.yaml("""
-                apiVersion: apps/v1
-                kind: StatefulSet
-                metadata: {namespace: sts, name: db}
-                spec:
-                  serviceName: db
-                  replicas: 1
-                  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
-                  selector: {matchLabels: {app: db}}
-                  template:
-                    metadata: {labels: {app: db}}
-                    spec: {containers: [{name: db, image: "example.com/db:1"}]}
-                  volumeClaimTemplates:
-                  - metadata: {name: data}
-                    spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-                """);
-        api.post("/api/v1/namespaces", Made.namespace("sts"));
-        api.post("/apis/apps/v1/namespaces/sts/statefulsets", set);
-        until(() -> api.answers("/api/v1/namespaces/sts/persistentvolumeclaims/data-db-0"), "the claim is made");
-        bound("sts", "data-db-0");
+        String volume = createWithVolume(statefulSet("sts", "whenDeleted"));
         until(() -> claim("sts", "data-db-0").at("/metadata").has("ownerReferences"), "the claim is owned");
-        String volume = claim("sts", "data-db-0").at("/spec/volumeName").asText();
         FakeSource source = FakeSource.of(Made.namespace("sts"));
         Plan plan = restoring.plan(source, cluster, in("sts").with(Set.of(RestoreFlag.PRUNE)));
         assertThat(Restoring.entries(plan).stream().filter(entry -> entry.action() == Action.DELETE))
@@ -111,5 +94,100 @@ class VolumeDeletionTest extends VolumeTarget {
                 "waits again");
         assertThat(api.answers("/api/v1/namespaces/back/persistentvolumeclaims/data"))
                 .isFalse();
+    }
+
+    @Test
+    void aScaleDownRetainsAVolumeThatGetsItsPolicyBackAtTheSameTime() {
+        ObjectNode set = statefulSet("racing", "whenScaled");
+        String volume = createWithVolume(set);
+        api.patch(VOLUMES + volume, policyPatch("Retain", "Delete"));
+        set.withObjectProperty("spec").put("replicas", 0);
+        FakeSource source = FakeSource.of(Made.namespace("racing"), set);
+        Plan plan = restoring.plan(source, cluster, in("racing").with(ExistingPolicy.REPLACE));
+
+        try (FaultProxy proxy =
+                beforeFirstPatch(volume, () -> api.patch(VOLUMES + volume, policyPatch("Delete", "null")))) {
+            assertThat(restoring.apply(plan, source, proxy.kubeconfig()).failures())
+                    .isEmpty();
+        }
+
+        assertThat(volume(volume).at("/spec/persistentVolumeReclaimPolicy").asText())
+                .isEqualTo("Retain");
+        assertThat(volume(volume)
+                        .at("/metadata/annotations")
+                        .path(VolumeBodies.RECLAIM_POLICY)
+                        .asText())
+                .isEqualTo("Delete");
+    }
+
+    @Test
+    void aVolumeThatIsReleasedJustBeforeItGetsItsPolicyBackStaysRetained() {
+        FakeSource source = pair("released");
+        Plan plan = restoring.plan(source, cluster, in("released"));
+
+        try (FaultProxy proxy = beforeFirstPatch("pv-released", () -> {
+            api.delete("/api/v1/namespaces/released/persistentvolumeclaims/data");
+            until(
+                    () -> volume("pv-released").at("/status/phase").asText().equals("Released"),
+                    "the volume is released");
+        })) {
+            assertThat(restoring.apply(plan, source, proxy.kubeconfig()).failures())
+                    .extracting(RestoreReport.Failure::reason)
+                    .containsExactly(Reason.of(RestoreMessage.NOT_BOUND));
+        }
+
+        assertThat(volume("pv-released")
+                        .at("/spec/persistentVolumeReclaimPolicy")
+                        .asText())
+                .isEqualTo("Retain");
+    }
+
+    /** A proxy that runs an action after a restore has read a volume, and before the server gets its patch. */
+    private FaultProxy beforeFirstPatch(String volume, Runnable action) {
+        FaultProxy proxy = FaultProxy.before(cluster);
+        proxy.inject(request -> {
+            if (request.method().equals("PATCH") && request.path().equals(VOLUMES + volume) && request.count() == 1) {
+                action.run();
+            }
+            return Fault.NONE;
+        });
+        return proxy;
+    }
+
+    private static ObjectNode policyPatch(String policy, String deferred) {
+        return Made.yaml(
+                "{metadata: {annotations: {%s: %s}}, spec: {persistentVolumeReclaimPolicy: %s}}",
+                VolumeBodies.RECLAIM_POLICY, deferred, policy);
+    }
+
+    private static ObjectNode statefulSet(String namespace, String whenPvcsAreDeleted) {
+        return Made.yaml("""
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {namespace: %s, name: db}
+                spec:
+                  serviceName: db
+                  replicas: 1
+                  persistentVolumeClaimRetentionPolicy: {%s: Delete}
+                  selector: {matchLabels: {app: db}}
+                  template:
+                    metadata: {labels: {app: db}}
+                    spec: {containers: [{name: db, image: "example.com/db:1"}]}
+                  volumeClaimTemplates:
+                  - metadata: {name: data}
+                    spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                """, namespace, whenPvcsAreDeleted);
+    }
+
+    /** Creates a StatefulSet and its namespace, and returns the name of the volume that its Pod gets. */
+    private String createWithVolume(ObjectNode set) {
+        String namespace = set.at("/metadata/namespace").asText();
+        api.post("/api/v1/namespaces", Made.namespace(namespace));
+        api.post("/apis/apps/v1/namespaces/" + namespace + "/statefulsets", set);
+        until(
+                () -> api.answers("/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/data-db-0"),
+                "the PVC is created");
+        bound(namespace, "data-db-0");
+        return claim(namespace, "data-db-0").at("/spec/volumeName").asText();
     }
 }

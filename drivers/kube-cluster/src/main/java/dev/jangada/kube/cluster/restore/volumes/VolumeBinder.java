@@ -172,7 +172,7 @@ public final class VolumeBinder implements AutoCloseable {
             }
             existing.add(volume.name());
             JsonNode claimRef = volume.tree().path("spec").path("claimRef");
-            if (isBound(volume) || claimRef.isMissingNode()) {
+            if (isBoundOrFree(volume)) {
                 bound.add(volume);
             } else if (last
                     && claimRef.path("uid").asText("").isEmpty()
@@ -204,11 +204,13 @@ public final class VolumeBinder implements AutoCloseable {
                 : Selection.ALL;
     }
 
-    /** Whether the volume controller has bound a volume to the claim that it names. */
-    private static boolean isBound(KubeObject volume) {
+    /** Whether the volume controller has bound a volume to the claim that it names, or it names none. Only then is the policy Delete safe. */
+    private static boolean isBoundOrFree(KubeObject volume) {
         JsonNode tree = volume.tree();
-        return tree.path("status").path("phase").asText().equals("Bound")
-                && !tree.path("spec").path("claimRef").path("uid").asText("").isEmpty();
+        JsonNode claimRef = tree.at("/spec/claimRef");
+        return claimRef.isMissingNode()
+                || (tree.at("/status/phase").asText().equals("Bound")
+                        && !claimRef.path("uid").asText("").isEmpty());
     }
 
     /**
@@ -248,6 +250,9 @@ public final class VolumeBinder implements AutoCloseable {
         String policy = VolumeBodies.deferredPolicy(volume);
         if (policy.isEmpty() || VolumeBodies.isRetainedForDeletion(volume)) {
             return Optional.empty();
+        }
+        if (!isBoundOrFree(volume)) {
+            return Optional.of(Reason.of(RestoreMessage.NOT_BOUND));
         }
         try {
             var _ = requests.sendNonIdempotent(

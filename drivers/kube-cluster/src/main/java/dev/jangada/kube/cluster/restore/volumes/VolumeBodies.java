@@ -120,27 +120,25 @@ public final class VolumeBodies {
         return volume.path("spec").path(POLICY_FIELD).asText(RETAIN);
     }
 
-    /** A patch that sets the policy Retain before the volume or its claim is deleted; empty if the volume has it. */
-    static Optional<ObjectNode> retainPatch(KubeObject volume) {
-        String policy = policy(volume.tree());
-        if (policy.equals(RETAIN)) {
+    /**
+     * A patch that sets the policy Retain before the volume or its PVC is deleted; empty if that is the volume's own policy. A volume that
+     * is only temporarily retained gets the whole patch, because {@link VolumeBinder} may restore its policy after it was read.
+     *
+     * @param claimUid the PVC's uid; empty if the volume has no PVC
+     */
+    static Optional<ObjectNode> retainPatch(KubeObject volume, String claimUid) {
+        String current = policy(volume.tree());
+        String own = current.equals(RETAIN) ? deferredPolicy(volume) : current;
+        if (own.isEmpty()) {
             return Optional.empty();
         }
         ObjectNode patch = Json.object();
         ObjectNode metadata = patch.putObject("metadata").put("uid", volume.uid());
-        metadata.putObject("annotations").put(RECLAIM_POLICY, policy);
+        metadata.putObject("annotations")
+                .put(RECLAIM_POLICY, own)
+                .put(RETAINED_FOR, claimUid.isEmpty() ? null : claimUid);
         patch.putObject("spec").put(POLICY_FIELD, RETAIN);
         return Optional.of(patch);
-    }
-
-    /** A patch that sets the policy Retain although the volume is still bound, because a controller will delete its PVC. */
-    static ObjectNode retainForDeletionPatch(KubeObject volume, String claimUid) {
-        ObjectNode patch = retainPatch(volume).orElseGet(Json::object);
-        patch.withObjectProperty("metadata")
-                .put("uid", volume.uid())
-                .withObjectProperty("annotations")
-                .put(RETAINED_FOR, claimUid);
-        return patch;
     }
 
     /** Whether a volume is bound to a PVC that is about to be deleted. */

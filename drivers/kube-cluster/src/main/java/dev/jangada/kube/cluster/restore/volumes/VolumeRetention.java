@@ -40,7 +40,7 @@ public final class VolumeRetention {
     /** Retains the volume or snapshot that an object is, or is bound to. Other kinds have none. */
     public void retain(ResourceKind kind, KubeObject object) throws ApiStatusException {
         if (kind.groupKind().equals(RestoredKinds.PV)) {
-            retainVolume(object);
+            retainVolume(object, object.tree().at("/spec/claimRef/uid").asText(""));
         } else if (kind.groupKind().equals(RestoredKinds.PVC)) {
             retainVolumeOf(object);
         } else if (kind.groupKind().equals(VolumeSnapshots.CONTENT)) {
@@ -71,11 +71,7 @@ public final class VolumeRetention {
                 .orElse("");
         Optional<KubeObject> volume = name.isEmpty() ? Optional.empty() : target.find(volumes.get(), "", name);
         if (volume.isPresent()) {
-            patch(
-                    volumes.get(),
-                    volume.get(),
-                    VolumeBodies.retainForDeletionPatch(
-                            volume.get(), claim.orElseThrow().uid()));
+            retainVolume(volume.get(), claim.orElseThrow().uid());
         }
     }
 
@@ -179,13 +175,13 @@ public final class VolumeRetention {
                             .at("/spec/claimRef/name")
                             .asText(claim.name())
                             .equals(claim.name())) {
-                retainVolume(found.get());
+                retainVolume(found.get(), claim.uid());
             }
         }
     }
 
-    private void retainVolume(KubeObject volume) throws ApiStatusException {
-        Optional<ObjectNode> patch = VolumeBodies.retainPatch(volume);
+    private void retainVolume(KubeObject volume, String claimUid) throws ApiStatusException {
+        Optional<ObjectNode> patch = VolumeBodies.retainPatch(volume, claimUid);
         Optional<ResourceKind> volumes = target.kind(RestoredKinds.PV);
         if (patch.isPresent() && volumes.isPresent()) {
             patch(volumes.get(), volume, patch.get());
