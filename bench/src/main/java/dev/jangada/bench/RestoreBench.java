@@ -103,7 +103,7 @@ final class RestoreBench {
 
     String dump(ControlPlane source, int size) {
         Volumes.fillUp(source.api(), size / OBJECTS_PER_VOLUME);
-        return Run.of(jangada(source, "dump", dump.toString(), "--force", "--all-kinds"), Map.of())
+        return Run.of(jangada(source, "dump", dump.toString(), "--force", "--all-kinds", "--verbose"), Map.of())
                 .output();
     }
 
@@ -187,6 +187,9 @@ final class RestoreBench {
                     .filter(line -> line.startsWith("  "))
                     .map(String::strip)
                     .collect(Collectors.joining("\n"));
+            if (!script.contains("kubectl apply")) {
+                throw new IllegalStateException("the dump printed no kubectl commands: " + dumped);
+            }
             return Run.of(
                             List.of("bash", "-c", "set -e\n" + script),
                             Map.of(
