@@ -1,5 +1,6 @@
 import static java.lang.classfile.ClassFile.ACC_MODULE;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -14,6 +15,7 @@ import java.util.Enumeration;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 
 /**
@@ -59,7 +61,9 @@ final class UpgradeClasses {
                         || ZSTD_FOREIGN.matcher(entry.getName()).matches()) {
                     continue;
                 }
-                byte[] content = in.getInputStream(entry).readAllBytes();
+                byte[] content = entry.getName().equals(JarFile.MANIFEST_NAME)
+                        ? withoutDigests(in.getManifest())
+                        : in.getInputStream(entry).readAllBytes();
                 var copy = new JarEntry(entry.getName());
                 copy.setTime(entry.getTime());
                 out.putNextEntry(copy);
@@ -68,6 +72,15 @@ final class UpgradeClasses {
         }
         Files.setLastModifiedTime(fresh, Files.getLastModifiedTime(jar));
         Files.move(fresh, jar, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** A signed jar lists a digest for each class, and Java scans the whole manifest whenever it searches the jar for a resource. */
+    private static byte[] withoutDigests(Manifest original) throws IOException {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putAll(original.getMainAttributes());
+        var bytes = new ByteArrayOutputStream();
+        manifest.write(bytes);
+        return bytes.toByteArray();
     }
 
     private static byte[] upgraded(ClassFile classes, byte[] content) {

@@ -7,22 +7,28 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TimeZone;
 
 /** How messages print a time: {@code 2026-11-28 01:47:09 UTC}. Users can paste it after {@code backup:@}. */
 public final class PrintedTime {
     private static final int MAX_SECONDS_WITH_TENTHS = 10;
 
+    private static final Set<String> UTC_IDS = Set.of("UTC", "Etc/UTC");
+
     private PrintedTime() {}
 
     /** A time in the zone of this machine. */
     public static String of(Instant time) {
-        return of(time, ZoneId.systemDefault());
+        // Loading the rules of any named zone searches every jar for providers.
+        TimeZone zone = TimeZone.getDefault();
+        return of(time, UTC_IDS.contains(zone.getID()) ? ZoneId.of("UTC") : zone.toZoneId());
     }
 
     /** A time in a zone. */
     public static String of(Instant time, ZoneId zone) {
         // Most servers use UTC, and loading the names of all zones takes 15 ms.
-        String name = zone.getId().equals("UTC") || zone.getId().equals("Etc/UTC") ? "'UTC'" : "z";
+        String name = UTC_IDS.contains(zone.getId()) ? "'UTC'" : "z";
         try {
             return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss " + name, Locale.ROOT)
                     .format(time.atZone(zone));
