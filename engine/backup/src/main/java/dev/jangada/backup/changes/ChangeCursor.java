@@ -26,6 +26,9 @@ final class ChangeCursor implements Iterator<Change> {
 
     private static final int MAX_PIECES_AHEAD = 6;
 
+    /** Limits the read-ahead of large pieces, which every garbage collection would copy. Small ones need it to hide latency. */
+    private static final int MAX_REVISIONS_AHEAD = 20_000;
+
     private record Loading(Piece piece, Future<List<Change>> changes) {}
 
     private final String timeline;
@@ -105,7 +108,7 @@ final class ChangeCursor implements Iterator<Change> {
     private void loadAhead() {
         long planned =
                 loading.isEmpty() ? reached : loading.getLast().piece.span().last();
-        while (planned < last && loading.size() < piecesAhead) {
+        while (planned < last && loading.size() < (planned - reached < MAX_REVISIONS_AHEAD ? piecesAhead : 2)) {
             Piece piece;
             try {
                 piece = catalog.pieceOf(timeline, planned + 1, excluded).orElse(null);

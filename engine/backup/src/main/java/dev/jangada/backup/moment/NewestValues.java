@@ -39,7 +39,12 @@ final class NewestValues implements AutoCloseable {
     private final class Slot {
 
         private final boolean mayBeInBackup;
-        private StoredValue stored;
+        private final byte[] key;
+        private long revision;
+        private long createRevision;
+        private long version;
+        private long lease;
+        private boolean deleted;
         private byte @Nullable [] bytes;
         private long position;
         private int length;
@@ -47,7 +52,19 @@ final class NewestValues implements AutoCloseable {
 
         Slot(Change first) {
             mayBeInBackup = first.version() != 1 || !first.time().isAfter(backupEnd);
-            stored = Decoding.stored(first, this::value);
+            key = first.keyBytes();
+        }
+
+        void describe(Change change) {
+            revision = change.revision();
+            createRevision = change.createRevision();
+            version = change.version();
+            lease = change.lease();
+            deleted = change.deleted();
+        }
+
+        StoredValue stored() {
+            return new StoredValue(key, this::value, revision, createRevision, version, lease, deleted);
         }
 
         byte[] value() {
@@ -76,7 +93,7 @@ final class NewestValues implements AutoCloseable {
             return;
         }
         ByteBuffer value = change.value();
-        slot.stored = Decoding.stored(change, slot::value);
+        slot.describe(change);
         slot.length = value.remaining();
         // An array that is overwritten is not copied by every garbage collection, as each new one would be.
         byte[] bytes = slot.bytes != null && slot.bytes.length == slot.length ? slot.bytes : new byte[slot.length];
@@ -126,7 +143,7 @@ final class NewestValues implements AutoCloseable {
                 throw file.failure(e);
             }
         }
-        return slots.values().stream().map(slot -> slot.stored).toList();
+        return slots.values().stream().map(Slot::stored).toList();
     }
 
     @Override
