@@ -18,11 +18,13 @@ import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.repository.documents.StatusFile;
 import dev.jangada.settings.Settings;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,15 +115,28 @@ public final class FleetReader implements AutoCloseable {
                 }
                 reads.add(read);
             }
-            var rows = new ArrayList<MemberStatus>();
-            for (Read read : reads) {
-                rows.add(read.await());
-            }
-            return rows;
+            return await(reads);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while reading a fleet");
         }
+    }
+
+    /** An S3 server that has answered no request within the time limit is not waited for again, however many clusters it has. */
+    private static List<MemberStatus> await(List<Read> reads) throws InterruptedException {
+        var rows = new ArrayList<MemberStatus>();
+        var isSilent = new HashMap<URI, Boolean>();
+        for (Read read : reads) {
+            boolean skipsWait = read.server.map(isSilent::get).orElse(false);
+            rows.add(read.await(skipsWait ? 0 : read.deadline - System.nanoTime()));
+            if (!read.result.isDone() && read.server.isPresent()) {
+                isSilent.computeIfAbsent(
+                        read.server.get(),
+                        _ -> reads.stream()
+                                .noneMatch(other -> other.result.isDone() && other.server.equals(read.server)));
+            }
+        }
+        return rows;
     }
 
     @Override
@@ -148,6 +163,7 @@ public final class FleetReader implements AutoCloseable {
         private final long deadline = System.nanoTime() + timeout.toNanos();
         private final CompletableFuture<MemberStatus> result = new CompletableFuture<>();
         private volatile Optional<String> repository = Optional.empty();
+        private volatile Optional<URI> server = Optional.empty();
 
         Read(FleetMember member) {
             this.member = member;
@@ -169,9 +185,9 @@ public final class FleetReader implements AutoCloseable {
             result.complete(status);
         }
 
-        MemberStatus await() throws InterruptedException {
+        MemberStatus await(long nanos) throws InterruptedException {
             try {
-                return result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return result.get(nanos, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 String place = repository.orElseGet(() -> member.settingsFile().toString());
                 return only(MemberStatus.Finding.of(Health.UNKNOWN, FleetMessage.STATUS_LATE, place));
@@ -193,6 +209,9 @@ public final class FleetReader implements AutoCloseable {
             }
             RepositoryLocation location = RepositoryOpener.location(settings.repository(), user);
             repository = Optional.of(identity(location));
+            if (location instanceof RepositoryLocation.Bucket(var bucket)) {
+                server = Optional.of(bucket.endpoint());
+            }
             Optional<SigningKey> key = member.statusKey(user.folders());
             Optional<StatusDocument> document =
                     load(location, StatusDocument.FILE, key).map(StatusDocument::parse);
