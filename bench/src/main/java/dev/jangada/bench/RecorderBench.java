@@ -27,10 +27,11 @@ import java.util.function.BooleanSupplier;
  */
 final class RecorderBench {
 
-    private static final int WRITES_PER_SECOND = 2_000;
+    /** Above the target of 2,000, because a paced load always ends slightly below its rate. */
+    private static final int WRITES_PER_SECOND = 2_100;
 
     /** With single writes, the load generator and etcd's HTTP gateway alone need more than two cores. */
-    private static final int WRITES_PER_TRANSACTION = 4;
+    private static final int WRITES_PER_TRANSACTION = 5;
 
     private static final int TRANSACTIONS_PER_SECOND = WRITES_PER_SECOND / WRITES_PER_TRANSACTION;
 

@@ -1,5 +1,7 @@
 package dev.jangada.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.lab.hosts.HostCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +27,6 @@ final class RecoveryBench {
 
     private static final int ROUNDS = 3;
     private static final int MEGABYTE = 1_000_000;
-    private static final Pattern STEP = Pattern.compile("^\\| ([a-z-]+) \\| ([0-9.]+) \\|$", Pattern.MULTILINE);
     private static final Pattern TIME = Pattern.compile("\"time\":\"([^\"]+)\"");
 
     /**
@@ -78,9 +79,8 @@ final class RecoveryBench {
         parts.put(
                 "before the first step",
                 Duration.between(began, firstStep(state)).toMillis() / 1e3);
-        Matcher step = STEP.matcher(run.output());
-        while (step.find()) {
-            parts.put(step.group(1), Double.parseDouble(step.group(2)));
+        for (JsonNode step : report(state).required("steps")) {
+            parts.put(step.required("step").asText(), step.required("seconds").asDouble());
         }
         double known = parts.values().stream().mapToDouble(seconds -> seconds).sum();
         parts.put("after the last step", run.seconds() - known);
@@ -89,13 +89,25 @@ final class RecoveryBench {
 
     /** When the newest recovery began with its steps: the first time in its journal. */
     private static Instant firstStep(Path state) {
+        Matcher time = TIME.matcher(readNewest(state, "journal.jsonl"));
+        if (!time.find()) {
+            throw new IllegalStateException("no time in the newest journal in " + state);
+        }
+        return Instant.parse(time.group(1));
+    }
+
+    private static JsonNode report(Path state) {
+        try {
+            return new ObjectMapper().readTree(readNewest(state, "report.json"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String readNewest(Path state, String file) {
         try (Stream<Path> recoveries = Files.list(state.resolve("jangada").resolve("recoveries"))) {
-            Path newest = recoveries.max(Comparator.naturalOrder()).orElseThrow();
-            Matcher time = TIME.matcher(Files.readString(newest.resolve("journal.jsonl")));
-            if (!time.find()) {
-                throw new IllegalStateException("no time in the journal in " + newest);
-            }
-            return Instant.parse(time.group(1));
+            return Files.readString(
+                    recoveries.max(Comparator.naturalOrder()).orElseThrow().resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
