@@ -68,9 +68,12 @@ public record ObservedHost(Host host, HostFacts facts, Optional<EtcdMember> memb
 
     /** Whether a component does not run, or has a process only for a moment of a crash loop. */
     public boolean isDown(Component component) {
+        // A member may have finished starting since its log was read.
+        boolean responds = component == Component.ETCD && etcdStatus().isPresent();
         return !isRunning(component)
                 || pod(component)
-                        .filter(pod -> pod.isDown() && pod.lastError().isPresent())
+                        .filter(pod ->
+                                !responds && pod.isDown() && pod.lastError().isPresent())
                         .isPresent();
     }
 

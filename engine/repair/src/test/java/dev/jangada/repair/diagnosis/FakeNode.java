@@ -46,6 +46,9 @@ public final class FakeNode {
     /** The address of its interface, and in the settings. */
     public String address;
 
+    /** Whether an etcd that keeps exiting has a process just now. */
+    public boolean isEtcdRestarting;
+
     public boolean isReachable = true;
     public Duration clockAhead = Duration.ZERO;
     public DiskSpace disk = new DiskSpace("/", List.of("/", "/var/lib/etcd"), 40L << 30, 30L << 30, 1000, 900);
@@ -238,7 +241,7 @@ public final class FakeNode {
                 List.copyOf(certificates.values()),
                 Optional.empty(),
                 new StaticPods(List.copyOf(pods.values()), invalidManifests),
-                etcd().filter(_ -> isEtcdRunning()).stream()
+                etcd().filter(_ -> isEtcdRunning() || isEtcdRestarting).stream()
                         .map(etcd -> new EtcdProcess(etcd.startedBy(), 100, List.of()))
                         .toList(),
                 List.of(InetAddress.ofLiteral(address)),

@@ -61,4 +61,10 @@ class FullDiskRepairTest {
         assertThat(causes(100, 900, 500)).isEmpty();
         assertThat(cluster.asked).isEmpty();
     }
+
+    @Test
+    void aCrashLoopIsFoundWhileTheMemberRestarts() {
+        cluster.node(1).exits("etcd", NO_SPACE).isEtcdRestarting = true;
+        assertThat(remedies(5000, 900, 0)).containsExactly(EtcdMessage.DISK_RESTART_REMEDY);
+    }
 }

@@ -72,14 +72,18 @@ class BrokenFilesTest {
         return causes.getFirst();
     }
 
+    private static RepairDraft emptyDraft() {
+        return new RepairDraft(new FakeAccess(HostConnections.connect(List.of(), List.of(), _ -> {
+            throw new AssertionError("no host is contacted");
+        })));
+    }
+
     private RepairDraft plan() {
         Diagnosis diagnosis = diagnose();
         assertThat(diagnosis.causes())
                 .isNotEmpty()
                 .allMatch(cause -> cause.repair().isPresent());
-        var draft = new RepairDraft(new FakeAccess(HostConnections.connect(List.of(), List.of(), _ -> {
-            throw new AssertionError("no host is contacted");
-        })));
+        RepairDraft draft = emptyDraft();
         new RestoreFiles().plan(diagnosis.causes(), diagnosis.observation(), draft);
         return draft;
     }
@@ -401,5 +405,16 @@ class BrokenFilesTest {
         node.exits(API, "Error: unknown flag: --etcd-server");
         assertThat(cause().isOutage()).isTrue();
         assertThat(steps()).isEqualTo(steps);
+    }
+
+    @Test
+    void aMemberWithoutDataIsGuardedWhileItRestarts() {
+        node.exits("etcd", "no space left on device").isEtcdRestarting = true;
+        cluster.with(new EtcdSettings.HasLog("node1", "/var/lib/etcd/member/wal"), false);
+        RepairDraft draft = emptyDraft();
+        RestoreFiles.preventNewClusters(cluster.observe(), List.of("node1"), draft);
+        assertThat(draft.steps())
+                .extracting(step -> ((RepairStep) step.type()).type().code())
+                .containsExactly("prevent-new-cluster");
     }
 }

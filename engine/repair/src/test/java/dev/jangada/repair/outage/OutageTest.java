@@ -234,4 +234,12 @@ class OutageTest {
 
         assertThat(causes()).isEmpty();
     }
+
+    @Test
+    void aCrashLoopHasItsLogLineWhileTheMemberRestarts() {
+        cluster.node(2).exits("etcd", "out of luck").isEtcdRestarting = true;
+        assertThat(diagnose(cluster).causes().getFirst().evidence())
+                .extracting(LocalizedMessage::arguments)
+                .containsExactly(List.of("node2", "etcd", "out of luck"));
+    }
 }
