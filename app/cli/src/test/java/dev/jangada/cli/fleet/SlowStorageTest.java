@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetReader;
+import dev.jangada.operations.fleet.MemberStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +19,9 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +36,30 @@ class SlowStorageTest {
     @CsvSource({"0, status-missing", "60, status-late"})
     void onlyAServerThatHasAnsweredIsWaitedForAgain(int secondDelay, String expected, @TempDir Path folder)
             throws IOException {
+        withClusters(
+                folder,
+                secondDelay,
+                (reader, members) -> assertThat(codes(reader.read(withLateLast(members, TIMEOUT.minusSeconds(2)))))
+                        .containsExactly("status-late", expected, expected));
+    }
+
+    @Test
+    void aReadThatStillHangsDoesNotShortenTheNextOverview(@TempDir Path folder) throws IOException {
+        withClusters(folder, 4, (reader, members) -> {
+            assertThat(codes(reader.read(members.subList(0, 1)))).containsExactly("status-late");
+            assertThat(codes(reader.read(withLateLast(members, Duration.ofSeconds(1)))))
+                    .containsExactly("status-late", "status-missing", "status-missing");
+        });
+    }
+
+    private static List<String> codes(List<MemberStatus> rows) {
+        return rows.stream()
+                .map(row -> row.findings().getFirst().sentence().code())
+                .toList();
+    }
+
+    private static void withClusters(Path folder, int secondDelay, BiConsumer<FleetReader, List<FleetMember>> test)
+            throws IOException {
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         HttpServer server = HttpServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", SlowStorageTest::respond);
@@ -46,9 +73,7 @@ class SlowStorageTest {
             fleet.settings("a", bucket + 60, "");
             fleet.settings("b", bucket + secondDelay, "");
             fleet.settings("c", bucket + 6, "");
-            assertThat(reader.read(withLateLast(Fleet.in(fleet.directory()).members())))
-                    .extracting(row -> row.findings().getFirst().sentence().code())
-                    .containsExactly("status-late", expected, expected);
+            test.accept(reader, Fleet.in(fleet.directory()).members());
         } finally {
             System.clearProperty("aws.accessKeyId");
             System.clearProperty("aws.secretAccessKey");
@@ -58,11 +83,11 @@ class SlowStorageTest {
     }
 
     /** Delays the last cluster, as thousands before it would. */
-    private static List<FleetMember> withLateLast(List<FleetMember> members) {
+    private static List<FleetMember> withLateLast(List<FleetMember> members, Duration delay) {
         return new AbstractList<>() {
             @Override
             public FleetMember get(int index) {
-                sleep(index == size() - 1 ? TIMEOUT.minusSeconds(2) : Duration.ZERO);
+                sleep(index == size() - 1 ? delay : Duration.ZERO);
                 return members.get(index);
             }
 

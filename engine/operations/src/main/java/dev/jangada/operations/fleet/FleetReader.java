@@ -102,6 +102,7 @@ public final class FleetReader implements AutoCloseable {
      * @param early receives each row as soon as it is read, on any thread, even after the time limit
      */
     public List<MemberStatus> read(List<FleetMember> members, Consumer<MemberStatus> early) {
+        long earliestDeadline = System.nanoTime() + timeout.toNanos();
         var turns = new Semaphore(PARALLEL_READS);
         var reads = new ArrayList<Read>();
         try {
@@ -115,7 +116,7 @@ public final class FleetReader implements AutoCloseable {
                 }
                 reads.add(read);
             }
-            return await(reads);
+            return await(reads, earliestDeadline);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while reading a fleet");
@@ -123,13 +124,14 @@ public final class FleetReader implements AutoCloseable {
     }
 
     /** An S3 server that has answered no request within the time limit is not waited for again, however many clusters it has. */
-    private static List<MemberStatus> await(List<Read> reads) throws InterruptedException {
+    private static List<MemberStatus> await(List<Read> reads, long earliestDeadline) throws InterruptedException {
         var rows = new ArrayList<MemberStatus>();
         var isSilent = new HashMap<URI, Boolean>();
         for (Read read : reads) {
             boolean skipsWait = read.server.map(isSilent::get).orElse(false);
             rows.add(read.await(skipsWait ? 0 : read.deadline - System.nanoTime()));
-            if (!read.result.isDone() && read.server.isPresent()) {
+            // A read from an earlier overview times out before the others have had their time.
+            if (read.deadline - earliestDeadline >= 0 && !read.result.isDone() && read.server.isPresent()) {
                 isSilent.computeIfAbsent(
                         read.server.get(),
                         _ -> reads.stream()
