@@ -2,11 +2,14 @@ package dev.jangada.backup;
 
 import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.retention.HeldParts;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -63,7 +66,33 @@ public final class BackupForgetter {
                 .filter(name -> cluster.isEmpty() || name.equals(cluster.get()))
                 .map(name -> ChangeExpiry.plan(repository, name, retention.keepChangesSince(policy, name)))
                 .toList();
-        return retention.plan(policy, made.stream().map(Id::toString).collect(Collectors.toSet()), changes);
+        return retention.plan(
+                policy,
+                made.stream().map(Id::toString).collect(Collectors.toSet()),
+                changes,
+                policy.isEmpty() ? Map.of() : heldParts(snapshots, cluster, now));
+    }
+
+    private Map<String, List<KeepReason>> heldParts(
+            Map<Id, Snapshot> snapshots, Optional<String> cluster, Instant now) {
+        List<Backup> backups = backups(snapshots, cluster);
+        TrustedTime time = TrustedTime.of(now, backups, repository.snapshots().savedAt());
+        var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
+        var held = new HashMap<String, List<KeepReason>>();
+        time.correctlyDated(backups).stream()
+                .filter(backup ->
+                        evidence.verification(backup).map(EvidenceEntry::good).orElse(true))
+                .collect(Collectors.groupingBy(Backup::cluster))
+                .values()
+                .forEach(named -> held.putAll(HeldParts.of(named, new Backups(repository)::manifest)));
+        return held;
+    }
+
+    private static List<Backup> backups(Map<Id, Snapshot> snapshots, Optional<String> cluster) {
+        return snapshots.entrySet().stream()
+                .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
+                .filter(backup -> cluster.isEmpty() || backup.cluster().equals(cluster.get()))
+                .toList();
     }
 
     /**
@@ -93,10 +122,7 @@ public final class BackupForgetter {
 
     private Retention retention(
             Map<Id, Snapshot> snapshots, Optional<String> cluster, Instant clock, boolean corrected) {
-        List<Backup> backups = snapshots.entrySet().stream()
-                .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
-                .filter(backup -> cluster.isEmpty() || backup.cluster().equals(cluster.get()))
-                .toList();
+        List<Backup> backups = backups(snapshots, cluster);
         TrustedTime time = TrustedTime.of(clock, backups, repository.snapshots().savedAt());
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
         Map<Id, String> uids = unconfirmedUids(time.correctlyDated(backups));

@@ -61,5 +61,7 @@ public enum BackupMessage implements Message {
     EXPORT_FULL,
     EXPORT_FAILED,
     CLUSTER_CHANGED,
-    NOT_A_NEW_CLUSTER
+    NOT_A_NEW_CLUSTER,
+    CLOCK_AHEAD,
+    RECORDED_CLOCK_AHEAD
 }

@@ -40,6 +40,22 @@ public sealed interface KeepReason {
         }
     }
 
+    /** It has the last etcd snapshot; newer backups have none. */
+    record LastEtcd() implements KeepReason {
+        @Override
+        public String in(Locale locale) {
+            return RetentionMessage.KEPT_LAST_ETCD.in(locale);
+        }
+    }
+
+    /** It has the last complete copy of a host's files. */
+    record LastHostFiles(String host) implements KeepReason {
+        @Override
+        public String in(Locale locale) {
+            return RetentionMessage.KEPT_LAST_HOST_FILES.in(locale, host);
+        }
+    }
+
     /** Kept although no rule of the policy asks for it. */
     enum Safety implements KeepReason {
         NO_RULE(RetentionMessage.KEPT_NO_RULE),

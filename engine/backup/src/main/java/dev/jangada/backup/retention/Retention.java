@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +65,7 @@ public record Retention(
      * @param made the ids of their snapshots
      */
     public RetentionPlan plan(RetentionPolicy policy, Set<String> made) {
-        return plan(policy, made, List.of());
+        return plan(policy, made, List.of(), Map.of());
     }
 
     /**
@@ -72,13 +73,17 @@ public record Retention(
      *
      * @param made the ids of the backups that the run has made
      * @param changes the plans for the change logs
+     * @param held the backups with the last copy of a part, see {@link HeldParts}
      */
-    public RetentionPlan plan(RetentionPolicy policy, Set<String> made, List<ChangeExpiry> changes) {
+    public RetentionPlan plan(
+            RetentionPolicy policy, Set<String> made, List<ChangeExpiry> changes, Map<String, List<KeepReason>> held) {
         var kept = new HashMap<RetentionCandidate, List<KeepReason>>();
         clustersByUid().forEach(cluster -> keep(policy, cluster, kept));
         backups.stream()
                 .filter(backup -> made.contains(backup.id()))
                 .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.JUST_MADE)));
+        backups.forEach(backup ->
+                Optional.ofNullable(held.get(backup.id())).ifPresent(reasons -> kept.putIfAbsent(backup, reasons)));
         Set<String> bases = changes.stream()
                 .flatMap(log -> log.bases().stream().map(Id::toString))
                 .collect(Collectors.toSet());
@@ -90,12 +95,17 @@ public record Retention(
 
     /**
      * Returns since when the recorded changes of a cluster are kept. The age is counted from its newest backup with a correct date, so
-     * that nothing expires while backups fail, or because this machine's clock is ahead.
+     * that nothing expires while backups fail, or because this machine's clock is ahead. While a change of the cluster is unconfirmed, it is
+     * counted from the last backup of the earlier cluster.
      */
     public Instant keepChangesSince(RetentionPolicy policy, String cluster) {
         return backups.stream()
                 .filter(backup -> backup.cluster().equals(cluster) && !isMisdated(backup))
-                .min(NEWEST_FIRST)
+                .collect(
+                        Collectors.toMap(RetentionCandidate::uid, backup -> backup, BinaryOperator.minBy(NEWEST_FIRST)))
+                .values()
+                .stream()
+                .max(NEWEST_FIRST)
                 .flatMap(newest -> policy.changes().map(age -> age.before(newest.time())))
                 .orElse(Instant.MIN);
     }

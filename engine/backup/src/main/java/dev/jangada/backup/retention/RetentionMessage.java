@@ -26,7 +26,9 @@ enum RetentionMessage implements Message {
     DAILY,
     WEEKLY,
     MONTHLY,
-    YEARLY;
+    YEARLY,
+    KEPT_LAST_ETCD,
+    KEPT_LAST_HOST_FILES;
 
     /** The name of a period. */
     static RetentionMessage of(RetentionPeriod bucket) {

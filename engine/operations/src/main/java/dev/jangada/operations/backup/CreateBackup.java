@@ -125,6 +125,7 @@ public final class CreateBackup implements AutoCloseable {
                 LiveSource live =
                         cluster.api().openAny(hosts.map(BackupHosts::all).orElse(List.of()));
                 api = Optional.of(live);
+                ClockCheck.against(live).ifPresent(warnings::add);
                 live.replacedServer()
                         .ifPresent(down -> warnings.add(new Problem(
                                 ExitCode.DONE,

@@ -18,6 +18,7 @@ import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of a scheduled run: create, verify, forget, prune. The first step that needs the repository opens it. */
@@ -53,6 +55,7 @@ final class NightlySteps implements AutoCloseable {
     private boolean isRepositoryTried;
     private Optional<Instant> unfinishedRun = Optional.empty();
     private @Nullable Backup newBackup;
+    private Optional<Problem> clockAhead = Optional.empty();
     private @Nullable Problem prunedForSpace;
 
     NightlySteps(Cluster cluster, String name, NightlyRun.Request request, Consumer<LocalizedMessage> listener) {
@@ -167,10 +170,10 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private long freed(PruneOptions options) {
-        return repository()
-                .prune(options, plan -> !plan.isEmpty())
-                .map(PruneResult::freedBytes)
-                .orElse(0L);
+        return Stream.concat(Stream.of(repository()), repository().nested().stream())
+                .flatMap(each -> each.prune(options, plan -> !plan.isEmpty()).stream())
+                .mapToLong(PruneResult::freedBytes)
+                .sum();
     }
 
     private static boolean isFull(Throwable problem) {
@@ -192,8 +195,9 @@ final class NightlySteps implements AutoCloseable {
             });
             newBackup = created.backup();
             BackupManifest manifest = created.manifest();
+            clockAhead = ClockCheck.warningIn(manifest);
             Optional<Problem> incomplete = manifest.complete()
-                    ? Optional.empty()
+                    ? Shortfall.among(manifest.warnings())
                     : Optional.of(new Problem(
                             ExitCode.INCOMPLETE,
                             NightlyMessage.INCOMPLETE_BACKUP,
@@ -245,6 +249,9 @@ final class NightlySteps implements AutoCloseable {
 
     /** Forgets backups; with a second plan if another process has removed some meanwhile. */
     private Done forget(RetentionPolicy policy) {
+        if (clockAhead.isPresent()) {
+            return notForgotten(clockAhead);
+        }
         try {
             return forgetNow(policy);
         } catch (Problem problem) {
@@ -270,6 +277,10 @@ final class NightlySteps implements AutoCloseable {
                         "removedEvidence", (long) plan.removedEvidence().size()),
                 Optional.empty(),
                 lock.stream().toList());
+    }
+
+    static Done notForgotten(Optional<Problem> why) {
+        return new Done(Map.of("removed", 0L), why, List.of());
     }
 
     private Done prune() {

@@ -1,5 +1,6 @@
 package dev.jangada.operations.schedule;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.backup.schedule.ScheduledRun.Done;
@@ -7,7 +8,9 @@ import dev.jangada.backup.schedule.ScheduledRun.Due;
 import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.prune.PruneOptions;
@@ -63,6 +66,10 @@ record VolumeUpkeep(
     }
 
     private Done forget(RetentionPolicy policy) {
+        Optional<Problem> clockAhead = ClockCheck.warningIn(new Backups(repository.get()).manifest(backup.get()));
+        if (clockAhead.isPresent()) {
+            return NightlySteps.notForgotten(clockAhead);
+        }
         var forgetter = new VolumeForgetter(repository.get());
         VolumeRemoval plan = forgetter.plan(policy, Optional.of(name), Set.of(), clock.instant());
         return new Done(

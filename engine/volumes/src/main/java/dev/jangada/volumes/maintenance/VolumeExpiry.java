@@ -1,5 +1,6 @@
 package dev.jangada.volumes.maintenance;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionCandidate;
@@ -13,15 +14,18 @@ import dev.jangada.volumes.store.VolumeRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which volume backups of one cluster to keep. The rules are in {@code docs/design/volume-format.md}.
@@ -41,6 +45,29 @@ record VolumeExpiry(
     /** How long undo copies are kept, and the least time for the data of a deleted PVC. */
     static final Duration MIN_KEPT = Duration.ofDays(30);
 
+    /**
+     * The IDs of the volume backups that a policy keeps, and of the earlier data that a restore uses where a backup has none of its own.
+     *
+     * @param staying the backups that are kept
+     */
+    Set<Id> kept(RetentionPolicy policy, List<Backup> staying) {
+        var kept = new HashSet<>(kept(policy));
+        Set<VolumeName> expired = expired(policy);
+        histories(volume -> !expired.contains(volume.name())).forEach(history -> {
+            var byEnd = new TreeMap<Instant, Id>();
+            var withOwnData = new HashSet<Id>();
+            history.forEach(volume -> {
+                byEnd.put(volume.summary().finished(), volume.id());
+                volume.origin().backup().ifPresent(withOwnData::add);
+            });
+            staying.stream()
+                    .filter(backup -> !withOwnData.contains(backup.original()))
+                    .flatMap(backup -> Stream.ofNullable(byEnd.floorEntry(backup.time())))
+                    .forEach(earlier -> kept.add(earlier.getValue()));
+        });
+        return kept;
+    }
+
     /** The IDs of the volume backups that a policy keeps. */
     Set<Id> kept(RetentionPolicy policy) {
         Predicate<VolumeBackup> isPartial = partial();
@@ -51,14 +78,30 @@ record VolumeExpiry(
         Set<String> byRules = new Retention(candidates, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, time.clock())
                 .plan(policy).kept().stream().map(kept -> kept.backup().id()).collect(Collectors.toSet());
         Set<VolumeName> expired = expired(policy);
+        Set<Id> held = held(isPartial, since(policy).orElse(Instant.MIN));
         return volumes.stream()
                 .filter(volume -> policy.isEmpty()
                         || hasBackup(volume.origin())
                         || (volume.isUndoCopy()
                                 ? volume.time().isAfter(time.clock().minus(MIN_KEPT))
-                                : byRules.contains(volume.id().toString()) && !expired.contains(volume.name())))
+                                : (byRules.contains(volume.id().toString()) || held.contains(volume.id()))
+                                        && !expired.contains(volume.name())))
                 .map(VolumeBackup::id)
                 .collect(Collectors.toSet());
+    }
+
+    private Set<Id> held(Predicate<VolumeBackup> isPartial, Instant replacedSince) {
+        return histories(volume -> !isPartial.test(volume) && !time.isMisdated(volume.id(), volume.time())).stream()
+                .flatMap(history -> HeldVolumeData.of(history, replacedSince).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Some backups of each volume, oldest first, without undo copies. */
+    private Collection<List<VolumeBackup>> histories(Predicate<VolumeBackup> filter) {
+        return volumes.stream()
+                .filter(volume -> !volume.isUndoCopy() && filter.test(volume))
+                .collect(Collectors.groupingBy(VolumeBackup::name))
+                .values();
     }
 
     /** Each volume stands for a cluster, so that the rules count its backups separately. */
@@ -75,7 +118,7 @@ record VolumeExpiry(
                 "");
     }
 
-    /** The newest complete backup of each volume, or its newest if none is complete. */
+    /** The newest complete backup of each volume, or its newest if none is complete, and the last one before a loss of data. */
     Set<Id> last() {
         Predicate<VolumeBackup> isPartial = partial();
         var last = new HashMap<VolumeName, VolumeBackup>();
@@ -85,7 +128,8 @@ record VolumeExpiry(
                         volume.name(),
                         volume,
                         (older, newer) -> isPartial.test(newer) && !isPartial.test(older) ? older : newer));
-        return last.values().stream().map(VolumeBackup::id).collect(Collectors.toSet());
+        return Stream.concat(last.values().stream().map(VolumeBackup::id), held(isPartial, Instant.MAX).stream())
+                .collect(Collectors.toSet());
     }
 
     /** A volume with unreadable files is stored, and is also a gap of its run. */
@@ -105,12 +149,16 @@ record VolumeExpiry(
      * nothing expires while runs fail or are switched off.
      */
     private Set<VolumeName> expired(RetentionPolicy policy) {
-        Optional<Instant> reference = newestFullRun().map(VolumeRuns.Entry::time);
-        if (reference.isEmpty()) {
-            return Set.of();
-        }
-        Instant since = Collections.min(
-                List.of(policy.reach(reference.get()), reference.get().minus(MIN_KEPT)));
+        return since(policy).map(this::unseenSince).orElse(Set.of());
+    }
+
+    private Optional<Instant> since(RetentionPolicy policy) {
+        return newestFullRun()
+                .map(run -> Collections.min(
+                        List.of(policy.reach(run.time()), run.time().minus(MIN_KEPT))));
+    }
+
+    private Set<VolumeName> unseenSince(Instant since) {
         Set<VolumeName> unseen =
                 volumes.stream().map(VolumeBackup::name).collect(Collectors.toCollection(HashSet::new));
         volumes.stream()

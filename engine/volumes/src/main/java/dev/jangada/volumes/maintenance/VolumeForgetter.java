@@ -50,7 +50,19 @@ public final class VolumeForgetter {
      * @param leaving the IDs of backups that are about to be removed
      */
     public VolumeRemoval plan(RetentionPolicy policy, Optional<String> cluster, Set<Id> leaving, Instant now) {
-        return plan(cluster, leaving, now, expiry -> expiry.kept(policy));
+        List<Backup> staying = new Backups(repository)
+                .list(cluster).stream()
+                        .filter(backup -> !leaving.contains(backup.id()))
+                        .toList();
+        return plan(
+                cluster,
+                leaving,
+                now,
+                expiry -> expiry.kept(
+                        policy,
+                        staying.stream()
+                                .filter(backup -> expiry.backups().contains(backup.original()))
+                                .toList()));
     }
 
     /**

@@ -19,11 +19,14 @@ import java.util.Optional;
  * @param tree the root of the snapshot
  * @param dumps how many database dumps it has
  * @param warnings how many warnings its record has
+ * @param claimUid the UID of the PVC; empty for a dump, and in backups of older versions
  */
-public record VolumeBackup(Id id, Id tree, Origin origin, VolumeSummary summary, int dumps, int warnings) {
+public record VolumeBackup(
+        Id id, Id tree, Origin origin, VolumeSummary summary, int dumps, int warnings, Optional<String> claimUid) {
 
     private static final String VOLUME_TAG = "jangada-volume";
     private static final String HOOKS_TAG = "hooks";
+    private static final String CLAIM_UID_KEY = "claim-uid";
     private static final String PATH_PREFIX = "/volumes/";
 
     /** The PVC that the data is from. */
@@ -61,6 +64,10 @@ public record VolumeBackup(Id id, Id tree, Origin origin, VolumeSummary summary,
         tags.add(tag("bytes", summary.bytes()));
         tags.add(tag("dumps", record.dumps().size()));
         tags.add(tag("warnings", record.warnings().size()));
+        record.claim()
+                .map(claim -> claim.tree().at("/metadata/uid").asText())
+                .filter(uid -> !uid.isEmpty())
+                .ifPresent(uid -> tags.add(tag(CLAIM_UID_KEY, uid)));
         return new Snapshot(
                 summary.started(),
                 tree,
@@ -107,7 +114,8 @@ public record VolumeBackup(Id id, Id tree, Origin origin, VolumeSummary summary,
                             tags.number("files"),
                             tags.number("bytes")),
                     (int) tags.number("dumps"),
-                    (int) tags.number("warnings")));
+                    (int) tags.number("warnings"),
+                    tags.find(CLAIM_UID_KEY)));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw RecordJson.damaged(id, e);
         }

@@ -2,11 +2,13 @@ package dev.jangada.volumes.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +56,7 @@ class VolumeExpiryTest {
     private VolumeRun.Stored store(String name, int day, Origin origin) {
         var summary = new VolumeSummary(
                 new VolumeName("shop", name), VolumeMethod.FILES, Consistency.LIVE, false, day(day), day(day), 1, 1);
-        volumes.add(new VolumeBackup(id(name + day), id("tree"), origin, summary, 0, 0));
+        volumes.add(new VolumeBackup(id(name + day), id("tree"), origin, summary, 0, 0, Optional.empty()));
         return new VolumeRun.Stored(id(name + day), summary, 0, List.of());
     }
 
@@ -116,6 +119,83 @@ class VolumeExpiryTest {
         runs(5, 99, List.of("a"), List.of("b"));
 
         assertThat(kept(THREE_DAYS, 99)).containsExactly("a97", "a98", "a99", "b2", "b3", "b4");
+    }
+
+    /** A run that stores the volume "a", followed by retention as in a nightly run. */
+    private void night(int day, long bytes, String claim) {
+        run(day, List.of(), List.of(), false, false);
+        var summary = new VolumeSummary(
+                new VolumeName("shop", "a"),
+                VolumeMethod.FILES,
+                Consistency.LIVE,
+                false,
+                day(day),
+                day(day),
+                Math.min(1, bytes),
+                bytes);
+        volumes.add(new VolumeBackup(id("a" + day), id("tree"), origin(day), summary, 0, 0, Optional.of(claim)));
+        Set<Id> kept = expiry(day).kept(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1));
+        volumes.removeIf(volume -> !kept.contains(volume.id()));
+    }
+
+    private List<String> stored() {
+        return names(volumes.stream().map(VolumeBackup::id).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void anEmptiedVolumeKeepsItsDataUntilItReturns() {
+        night(0, 1000, "one");
+        IntStream.rangeClosed(1, 100).forEach(day -> night(day, day == 1 ? 0 : day * 4L, "one"));
+        assertThat(stored()).containsExactly("a0", "a1", "a100");
+        assertThat(names(expiry(100).last())).contains("a0");
+
+        night(101, 900, "one");
+        assertThat(stored()).containsExactly("a101");
+    }
+
+    @Test
+    void aRecreatedPvcWithLittleDataReplacesNothing() {
+        night(0, 1000, "one");
+        IntStream.rangeClosed(1, 100).forEach(day -> night(day, 300, "two"));
+        assertThat(stored()).containsExactly("a0", "a1", "a100");
+    }
+
+    @Test
+    void aRecreatedPvcOfTheSameSizeReplacesTheOldOneAfterThirtyDays() {
+        night(0, 1000, "one");
+        IntStream.rangeClosed(1, 30).forEach(day -> night(day, 1000, "two"));
+        assertThat(stored()).containsExactly("a0", "a30");
+
+        night(31, 1000, "two");
+        assertThat(stored()).containsExactly("a31");
+    }
+
+    @Test
+    void aCacheHoldsOneCopyAtMost() {
+        for (int day = 0; day < 100; day++) {
+            night(day, day % 3 == 0 ? 1000 : 0, "one");
+            assertThat(volumes)
+                    .filteredOn(volume -> volume.summary().bytes() > 0)
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void aKeptBackupWithoutVolumesKeepsTheEarlierDataThatItRestores() {
+        runs(0, 9, List.of("a"), List.of());
+        var backup = new Backup(
+                id("tagged"),
+                new Snapshot(
+                        day(1).plusSeconds(60),
+                        id("tree"),
+                        Optional.empty(),
+                        List.of(),
+                        "production",
+                        "",
+                        List.of(Backup.TAG),
+                        ""));
+
+        assertThat(names(expiry(9).kept(THREE_DAYS, List.of(backup)))).containsExactly("a1", "a7", "a8", "a9");
     }
 
     @Test
