@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 final class HeldPartsTest {
 
-    private static final Problem WHY = new Problem(ExitCode.CORRUPT, BackupMessage.RECORDED, "why");
+    private final Problem why = new Problem(ExitCode.CORRUPT, BackupMessage.RECORDED, "why");
 
     private final List<Backup> backups = new ArrayList<>();
     private final Map<Backup, List<BackedUpHost>> hosts = new HashMap<>();
@@ -59,12 +59,12 @@ final class HeldPartsTest {
                 backup,
                 Stream.concat(
                                 read.stream().map(name -> host(name, List.of())),
-                                unread.stream().map(name -> host(name, List.of(new Gap(BackedUpHost.EVERYTHING, WHY)))))
+                                unread.stream().map(name -> host(name, List.of(new Gap(BackedUpHost.EVERYTHING, why)))))
                         .toList());
         return id.toString();
     }
 
-    private static BackedUpHost host(String name, List<Gap> missing) {
+    private BackedUpHost host(String name, List<Gap> missing) {
         return new BackedUpHost(name, name, List.of(), List.of(), 0, 0, missing);
     }
 
@@ -84,7 +84,7 @@ final class HeldPartsTest {
                         Optional.empty(),
                         Optional.empty(),
                         new HostFilesSummary(
-                                Optional.ofNullable(hosts.get(backup)).orElseThrow(() -> WHY),
+                                Optional.ofNullable(hosts.get(backup)).orElseThrow(() -> why),
                                 Optional.empty(),
                                 List.of()),
                         List.of(),
