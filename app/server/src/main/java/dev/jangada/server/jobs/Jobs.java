@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the restores, backups and verifications of a server in the background, and stops them when the server stops. */
 public final class Jobs implements AutoCloseable {
@@ -26,28 +27,32 @@ public final class Jobs implements AutoCloseable {
      *
      * @param name identifies the job in the log
      * @param work its failure becomes the problem of the job
-     * @param cleanup runs after the work, even if that fails, and before the job counts as over
+     * @param cleanup runs after the work, even if that fails, and before the job counts as over; its failure is the problem of a job that has no other
      */
     void start(Job job, String name, Runnable work, Runnable cleanup) {
         started.removeIf(Future::isDone);
         Future<?> running = threads.submit(() -> {
-            Problem error = null;
-            try {
-                work.run();
-            } catch (Problem problem) {
-                error = problem;
-            } catch (CancellationException stopped) {
-                // A stopped restore can be resumed; a stopped backup or verification has no result.
-            } catch (RuntimeException | Error bug) {
-                LOGGER.log(System.Logger.Level.ERROR, name, bug);
-                error = new Problem(bug, ExitCode.FAILED, JobsMessage.BUG, name);
-            } finally {
-                cleanup.run();
-                job.end(error);
-            }
+            Problem ofWork = failureOf(name, work);
+            Problem ofCleanup = failureOf(name, cleanup);
+            job.end(ofWork == null ? ofCleanup : ofWork);
         });
         started.add(running);
         job.runs(running);
+    }
+
+    private static @Nullable Problem failureOf(String name, Runnable work) {
+        try {
+            work.run();
+            return null;
+        } catch (Problem problem) {
+            return problem;
+        } catch (CancellationException stopped) {
+            // A stopped restore can be resumed; a stopped backup or verification has no result.
+            return null;
+        } catch (RuntimeException | Error bug) {
+            LOGGER.log(System.Logger.Level.ERROR, name, bug);
+            return new Problem(bug, ExitCode.FAILED, JobsMessage.BUG, name);
+        }
     }
 
     /** Whether any job has not finished. */

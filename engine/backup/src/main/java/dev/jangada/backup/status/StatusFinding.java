@@ -29,6 +29,8 @@ public record StatusFinding(
             "drill-failed",
             "backup-unreadable",
             "snapshots-damaged",
+            "volumes-damaged",
+            "changes-log-damaged",
             "last-made-missing",
             "repository-unreadable",
             "cluster-changed",
