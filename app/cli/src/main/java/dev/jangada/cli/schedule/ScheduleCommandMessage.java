@@ -67,5 +67,6 @@ public enum ScheduleCommandMessage implements Message {
     DRILL_ATTACHED,
     DRILL_STILL_RUNNING,
     DRILL_NOT_DUE,
-    NO_DRILL_YET
+    NO_DRILL_YET,
+    UNITS_OF_OTHER_SETTINGS
 }

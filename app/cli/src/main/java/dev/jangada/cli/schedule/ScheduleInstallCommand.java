@@ -16,6 +16,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.CalendarCheck;
 import dev.jangada.settings.Settings;
+import dev.jangada.settings.SettingsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -125,6 +126,7 @@ final class ScheduleInstallCommand implements Callable<Integer> {
             noteOnce(ScheduleCommandMessage.CRON_MISSES);
             return;
         }
+        requireOwnUnits(one, systemd.get(), order);
         systemd.get().tryToStart(order.program());
         boolean hasPackagedTimer = continuous
                 && !systemd.get().has(units.timerFile())
@@ -143,6 +145,25 @@ final class ScheduleInstallCommand implements Callable<Integer> {
         if (order.scope() == Scope.USER) {
             noteOnce(ScheduleCommandMessage.LINGER);
         }
+    }
+
+    /** Clusters can have the same name: kubeadm gives every context the same one. */
+    private static void requireOwnUnits(Jangada one, Systemd systemd, UnitOptions order) {
+        Path settings = one.globals().config().orElse(SettingsFile.DEFAULT_NAME).toAbsolutePath();
+        systemd.otherSettings(order.cluster(), settings).ifPresent(other -> {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    ScheduleCommandMessage.UNITS_OF_OTHER_SETTINGS,
+                    order.cluster(),
+                    other,
+                    settings,
+                    one.globals()
+                            .followUp(
+                                    "jangada",
+                                    "schedule",
+                                    "remove",
+                                    order.scope() == Scope.USER ? "--user" : "--system"));
+        });
     }
 
     private void noteOnce(ScheduleCommandMessage note) {

@@ -1,6 +1,7 @@
 package dev.jangada.backup.schedule;
 
 import dev.jangada.backup.schedule.UnitOptions.Scope;
+import dev.jangada.files.Directories;
 import dev.jangada.files.UserFolders;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,10 @@ public record Systemd(Scope scope, Path directory, Path stamps, Path systemctl) 
 
     /** Source: systemd.exec(5), process exit codes: EXIT_EXEC. */
     private static final int EXIT_EXEC = 203;
+
+    /** The settings file in a service, quoted as {@link UnitFiles} does. */
+    private static final Pattern SETTINGS =
+            Pattern.compile("(?m)^ExecStart=.*? \"--config\" \"((?:[^\"\\\\]|\\\\.)*+)\"");
 
     /**
      * The running systemd, if there is one.
@@ -197,6 +203,25 @@ public record Systemd(Scope scope, Path directory, Path stamps, Path systemctl) 
         } catch (IOException e) {
             throw new Problem(e, ExitCode.FAILED, ScheduleMessage.CANNOT_READ, directory, FileFailure.reason(e));
         }
+    }
+
+    /**
+     * Finds another settings file that uses the timer or the recorder of a cluster name. A file that is gone does not count, because it was
+     * moved or its units cannot run.
+     *
+     * @param settings the file that is about to be installed
+     */
+    public Optional<Path> otherSettings(String cluster, Path settings) {
+        return Stream.of(UnitFiles.name(cluster) + ".service", RecorderUnit.file(cluster))
+                .flatMap(file -> text(file).stream())
+                .flatMap(service -> SETTINGS.matcher(service).results())
+                .map(match -> Path.of(match.group(1)
+                        .replaceAll("\\\\(.)", "$1")
+                        .replace("%%", "%")
+                        .replace("$$", "$")))
+                .filter(file -> !Files.notExists(file)
+                        && !Directories.resolveLinks(file).equals(Directories.resolveLinks(settings)))
+                .findFirst();
     }
 
     /** Whether a unit file is installed. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,34 @@ class SystemdTest {
         assertThat(timer).hasContent("the timer\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(timer)))
                 .isEqualTo("rw-r--r--");
+    }
+
+    @Test
+    void findsTheOtherSettingsFileThatUsesAName() throws IOException {
+        Path first = Files.createFile(directory.resolve("a \"b\" \\ 5%% $$c.yaml"));
+        Path second = Files.createFile(directory.resolve("second.yaml"));
+        Path link = Files.createSymbolicLink(directory.resolve("link.yaml"), first);
+        var order = new UnitOptions(
+                "a@b",
+                Path.of("/jangada"),
+                List.of("--config", first.toString(), "--lang", "en"),
+                "daily",
+                Duration.ZERO,
+                Duration.ZERO,
+                List.of(),
+                Scope.SYSTEM);
+
+        systemd.install(UnitFiles.of(order));
+        assertThat(systemd.otherSettings("a@b", second)).contains(first);
+        assertThat(systemd.otherSettings("a@b", first)).isEmpty();
+        assertThat(systemd.otherSettings("a@b", link)).isEmpty();
+        assertThat(systemd.otherSettings("another", second)).isEmpty();
+
+        systemd.remove(UnitFiles.name("a@b"));
+        systemd.install(RecorderUnit.of(order));
+        assertThat(systemd.otherSettings("a@b", second)).contains(first);
+        Files.delete(first);
+        assertThat(systemd.otherSettings("a@b", second)).isEmpty();
     }
 
     @Test
