@@ -40,7 +40,7 @@ public final class FakeReceiver implements AutoCloseable {
      *
      * @param target its path and query
      */
-    public record Request(String target, Headers headers, String body) {
+    public record Request(String method, String target, Headers headers, String body) {
 
         /** The body as JSON. */
         public JsonNode json() {
@@ -131,7 +131,8 @@ public final class FakeReceiver implements AutoCloseable {
         if (response.status() == SILENCE) {
             unanswered.add(exchange);
         }
-        requests.add(new Request(exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body));
+        requests.add(new Request(
+                exchange.getRequestMethod(), exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body));
         if (response.status() != SILENCE) {
             try (exchange) {
                 response.headers().forEach(exchange.getResponseHeaders()::add);

@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
@@ -16,8 +17,17 @@ import javax.net.ssl.SSLException;
  *
  * @param reason the explanation for the user; neither it nor its causes contain a secret
  * @param retryAfter how long to wait at least before the next attempt
+ * @param deferred the {@link Target#recipients} that were refused only for now
  */
-public record Failure(Kind kind, Problem reason, Duration retryAfter) {
+public record Failure(Kind kind, Problem reason, Duration retryAfter, List<String> deferred) {
+
+    public Failure {
+        deferred = List.copyOf(deferred);
+    }
+
+    Failure(Kind kind, Problem reason, Duration retryAfter) {
+        this(kind, reason, retryAfter, List.of());
+    }
 
     /** What a failure means for further attempts. */
     public enum Kind {
@@ -27,7 +37,7 @@ public record Failure(Kind kind, Problem reason, Duration retryAfter) {
         PERMANENT,
         /** The receiver refuses this notification, and may accept others. */
         REJECTED,
-        /** Some recipients have the notification, so it must not be sent again. */
+        /** Some recipients have the notification, so only deferred ones may get it again. */
         PARTIAL
     }
 
@@ -38,7 +48,12 @@ public record Failure(Kind kind, Problem reason, Duration retryAfter) {
 
     /** This failure with a waiting time. */
     public Failure withRetryAfter(Duration time) {
-        return new Failure(kind, reason, time);
+        return new Failure(kind, reason, time, deferred);
+    }
+
+    /** This failure with recipients that may accept a later attempt. */
+    public Failure withDeferred(List<String> recipients) {
+        return new Failure(kind, reason, retryAfter, recipients);
     }
 
     /** Explains a failed connection by the types of its exceptions. Their messages may quote the URL, so they are dropped. */

@@ -10,6 +10,7 @@ import dev.jangada.tls.ProxyVariables;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,11 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.auth.AuthScope;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.impl.auth.BasicCredentialsProvider;
@@ -35,7 +40,7 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.io.CloseMode;
 
 /**
- * A secret URL that accepts POST requests.
+ * A secret URL that accepts notifications.
  *
  * @param urlFile the file with the URL; credentials in the URL are sent with basic authentication
  * @param caFile CAs to trust in addition to those of this machine
@@ -72,9 +77,34 @@ public record Endpoint(Path urlFile, Optional<Path> caFile, Map<String, String> 
         URI url = url();
         String path = suffix.isEmpty() ? url.getRawPath() : url.getRawPath().replaceAll("/+$", "") + suffix;
         String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
-        HttpHost server = host(url);
-        var request = new BasicClassicHttpRequest("POST", server, (path.isEmpty() ? "/" : path) + query);
+        var request = new BasicClassicHttpRequest("POST", host(url), (path.isEmpty() ? "/" : path) + query);
         request.setEntity(new StringEntity(content, type));
+        return execute(url, request, bodyCheck);
+    }
+
+    /** Whether the path of the URL matches a pattern. */
+    boolean hasPath(Pattern pattern) {
+        return pattern.matcher(url().getRawPath()).matches();
+    }
+
+    /** Sends a GET request. The parameters replace those of the URL that have the same names. */
+    Optional<Failure> get(Map<String, String> parameters) {
+        URI url = url();
+        Stream<String> others = Stream.ofNullable(url.getRawQuery())
+                .flatMap(query -> Stream.of(query.split("&")))
+                .filter(pair -> !parameters.containsKey(pair.split("=", 2)[0]));
+        Stream<String> added = new TreeMap<>(parameters)
+                .entrySet().stream()
+                        .map(pair -> pair.getKey() + "=" + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8));
+        String query = Stream.concat(others, added).collect(Collectors.joining("&"));
+        return execute(
+                url,
+                new BasicClassicHttpRequest("GET", host(url), url.getRawPath() + "?" + query),
+                _ -> Optional.empty());
+    }
+
+    private Optional<Failure> execute(
+            URI url, BasicClassicHttpRequest request, Function<String, Optional<Failure>> bodyCheck) {
         if (url.getUserInfo() != null) {
             String login = url.getUserInfo().contains(":") ? url.getUserInfo() : url.getUserInfo() + ":";
             request.setHeader(
@@ -84,7 +114,7 @@ public record Endpoint(Path urlFile, Optional<Path> caFile, Map<String, String> 
         CloseableHttpClient client = client(url);
         try {
             // Closing the response would read all of it, so only the client is closed.
-            ClassicHttpResponse response = client.executeOpen(server, request, null);
+            ClassicHttpResponse response = client.executeOpen(host(url), request, null);
             return response.getCode() / 100 == 2 ? bodyCheck.apply(body(response)) : Optional.of(failure(response));
         } catch (IOException e) {
             return Optional.of(Failure.ofConnection(e));

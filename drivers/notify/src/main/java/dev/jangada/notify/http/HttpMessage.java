@@ -12,5 +12,6 @@ enum HttpMessage implements Message {
     CONTENT_REFUSED,
     SERVER_BUSY,
     UNKNOWN_CHECK,
-    PING_IGNORED
+    PING_IGNORED,
+    PUSH_NOT_TESTED
 }

@@ -21,11 +21,12 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
@@ -57,6 +58,16 @@ public record Email(MailServer server, String from, List<String> to) implements 
     @Override
     public String name() {
         return "email";
+    }
+
+    @Override
+    public List<String> recipients() {
+        return to;
+    }
+
+    @Override
+    public Target only(List<String> recipients) {
+        return new Email(server, from, recipients);
     }
 
     @Override
@@ -143,14 +154,32 @@ public record Email(MailServer server, String from, List<String> to) implements 
         }
     }
 
+    /** The recipients with a 4xx reply, which means "try again". Source: RFC 5321, section 4.2.1. */
+    private List<String> deferred(SendFailedException failure) {
+        Set<InternetAddress> addresses = new HashSet<>();
+        for (Exception next = failure.getNextException();
+                next instanceof MessagingException reply;
+                next = reply.getNextException()) {
+            if (reply instanceof SMTPAddressFailedException recipient && recipient.getReturnCode() / 100 == 4) {
+                addresses.add(recipient.getAddress());
+            }
+        }
+        return to.stream().filter(text -> addresses.contains(address(text))).toList();
+    }
+
     private Failure refusal(SendFailedException failure) {
+        List<String> deferred = deferred(failure);
         if (failure.getValidSentAddresses() != null && failure.getValidSentAddresses().length > 0) {
-            String refused = Stream.of(failure.getInvalidAddresses(), failure.getValidUnsentAddresses())
+            List<String> refused = Stream.of(failure.getInvalidAddresses(), failure.getValidUnsentAddresses())
                     .filter(Objects::nonNull)
                     .flatMap(Arrays::stream)
                     .map(Address::toString)
-                    .collect(Collectors.joining(", "));
-            return Failure.of(Kind.PARTIAL, MailMessage.RECIPIENTS_REFUSED, server, refused);
+                    .toList();
+            MailMessage message = refused.size() == deferred.size()
+                    ? MailMessage.RECIPIENTS_DEFERRED
+                    : MailMessage.RECIPIENTS_REFUSED;
+            return Failure.of(Kind.PARTIAL, message, server, String.join(", ", refused))
+                    .withDeferred(deferred);
         }
         Exception reply = failure.getNextException() instanceof SMTPAddressFailedException first ? first : failure;
         int code = switch (reply) {
@@ -159,7 +188,8 @@ public record Email(MailServer server, String from, List<String> to) implements 
             default -> 0;
         };
         String words = String.valueOf(reply.getMessage()).lines().findFirst().orElse("");
-        return Failure.of(code < 500 ? Kind.TEMPORARY : Kind.REJECTED, MailMessage.MAIL_REFUSED, server, words);
+        Kind kind = code < 500 || !deferred.isEmpty() ? Kind.TEMPORARY : Kind.REJECTED;
+        return Failure.of(kind, MailMessage.MAIL_REFUSED, server, words).withDeferred(deferred);
     }
 
     private static void close(SMTPTransport transport) {

@@ -8,5 +8,6 @@ enum MailMessage implements Message {
     NO_STARTTLS,
     LOGIN_REFUSED,
     MAIL_REFUSED,
-    RECIPIENTS_REFUSED
+    RECIPIENTS_REFUSED,
+    RECIPIENTS_DEFERRED
 }

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The open problems and unsent notifications of a cluster. Any number of threads and processes can use the same file: each change of a
@@ -129,7 +132,7 @@ public final class Outbox {
     }
 
     private void queue(State state, Notification notification) {
-        addLimited(state.unsent, new Unsent(notification, targets), MAX_UNSENT);
+        addLimited(state.unsent, new Unsent(notification, targets, List.of()), MAX_UNSENT);
     }
 
     private static <T> void addLimited(List<T> list, T item, int limit) {
@@ -140,7 +143,7 @@ public final class Outbox {
     /**
      * Sends the notifications that a target does not have yet, oldest first. Those that fail stay for the next call.
      *
-     * @return the last failure; empty if there was none, or another process is sending
+     * @return the last failure, or the first with deferred recipients; empty if there was none, or another process is sending
      */
     public Optional<Failure> deliver(Target target, Sender sender) {
         return ProcessLock.with(file.lockFile(target.name()), SEND_LOCK_TIMEOUT, () -> deliverAll(target, sender))
@@ -150,40 +153,77 @@ public final class Outbox {
     private Optional<Failure> deliverAll(Target target, Sender sender) {
         Optional<Failure> last = Optional.empty();
         Set<String> tried = new HashSet<>();
+        Set<String> kept = new HashSet<>();
+        // A deferred recipient gets its notifications later and in order, and does not delay the others.
+        Set<String> deferred = new HashSet<>();
         while (true) {
-            Optional<Notification> next = file.update(state -> next(state, target, tried));
+            Optional<Unsent> next = file.update(state -> next(state, target, tried));
             if (next.isEmpty()) {
                 return last;
             }
-            tried.add(next.get().id());
-            Optional<Failure> failure = sender.send(target, next.get());
-            if (failure.isEmpty() || failure.get().kind() == Kind.PARTIAL) {
-                // Earlier ones that the target rejected are dropped too: sent later, they would report an outdated
-                // state.
-                var _ = file.update(state -> remove(state, target, tried));
-            } else if (failure.get().kind() != Kind.REJECTED) {
+            Unsent entry = next.get();
+            String id = entry.notification().id();
+            tried.add(id);
+            List<String> due = without(target.recipients(), entry.settled());
+            List<String> ready = without(due, deferred);
+            boolean isSkipped = ready.isEmpty() && !target.recipients().isEmpty();
+            Optional<Failure> failure =
+                    isSkipped ? Optional.empty() : sender.send(target.only(ready), entry.notification());
+            failure.ifPresent(why -> deferred.addAll(why.deferred()));
+            boolean isAccepted = failure.isEmpty() || failure.get().kind() == Kind.PARTIAL;
+            boolean isRejected = !isAccepted && failure.get().kind() == Kind.REJECTED;
+            if (!isAccepted && !isRejected && failure.get().deferred().isEmpty()) {
                 return failure;
             }
-            last = failure.isPresent() ? failure : last;
+            if (!Collections.disjoint(due, deferred)) {
+                kept.add(id);
+                if (isAccepted) {
+                    var _ = file.update(state -> settle(state, id, without(due, deferred)));
+                }
+            }
+            if (isAccepted) {
+                // Earlier ones that the target rejected are dropped too: sent later, they would report an outdated
+                // state.
+                List<String> done = without(isSkipped ? Set.of(id) : tried, kept);
+                var _ = file.update(state -> remove(state, target, done));
+            }
+            if (failure.isPresent() && last.map(why -> why.deferred().isEmpty()).orElse(true)) {
+                last = failure;
+            }
         }
     }
 
-    private Optional<Notification> next(State state, Target target, Set<String> tried) {
+    private static List<String> without(Collection<String> all, Collection<String> some) {
+        return all.stream().filter(one -> !some.contains(one)).toList();
+    }
+
+    private static boolean settle(State state, String id, List<String> recipients) {
+        state.unsent.replaceAll(entry -> entry.notification().id().equals(id)
+                ? new Unsent(
+                        entry.notification(),
+                        entry.targets(),
+                        Stream.concat(entry.settled().stream(), recipients.stream())
+                                .toList())
+                : entry);
+        return true;
+    }
+
+    private Optional<Unsent> next(State state, Target target, Set<String> tried) {
         state.unsent.removeIf(entry -> hasPassed(MAX_AGE, entry.notification().time()));
         return state.unsent.stream()
                 .filter(entry -> entry.targets().contains(target.name()))
-                .map(Unsent::notification)
-                .filter(notification -> !tried.contains(notification.id()))
+                .filter(entry -> !tried.contains(entry.notification().id()))
                 .findFirst();
     }
 
-    private static boolean remove(State state, Target target, Set<String> ids) {
+    private static boolean remove(State state, Target target, List<String> ids) {
         state.unsent.replaceAll(entry -> ids.contains(entry.notification().id())
                 ? new Unsent(
                         entry.notification(),
                         entry.targets().stream()
                                 .filter(name -> !name.equals(target.name()))
-                                .toList())
+                                .toList(),
+                        entry.settled())
                 : entry);
         return state.unsent.removeIf(entry -> entry.targets().isEmpty());
     }

@@ -20,8 +20,12 @@ final class State {
      */
     record Open(String topic, String subject, Check.Finding finding, Instant checked, Instant notified) {}
 
-    /** A notification with the names of the targets that do not have it yet. */
-    record Unsent(Notification notification, List<String> targets) {}
+    /**
+     * A notification with the names of the targets that do not have it yet.
+     *
+     * @param settled the recipients within these targets that need no further attempt
+     */
+    record Unsent(Notification notification, List<String> targets, List<String> settled) {}
 
     final List<Open> problems = new ArrayList<>();
 
@@ -51,8 +55,10 @@ final class State {
         }
         state.events.addAll(texts(json.required("events")));
         for (JsonNode entry : json.required("unsent")) {
-            state.unsent.add(
-                    new Unsent(Notification.read(entry.required("notification")), texts(entry.required("targets"))));
+            state.unsent.add(new Unsent(
+                    Notification.read(entry.required("notification")),
+                    texts(entry.required("targets")),
+                    texts(entry.path("settled"))));
         }
         return state;
     }
@@ -78,6 +84,9 @@ final class State {
         for (Unsent entry : unsent) {
             ObjectNode item = queue.addObject();
             entry.targets().forEach(item.putArray("targets")::add);
+            if (!entry.settled().isEmpty()) {
+                entry.settled().forEach(item.putArray("settled")::add);
+            }
             item.set("notification", entry.notification().json());
         }
         return json;

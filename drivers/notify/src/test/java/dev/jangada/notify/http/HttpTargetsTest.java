@@ -91,6 +91,23 @@ class HttpTargetsTest {
     }
 
     @Test
+    void uptimeKumaGetsTheStateInTheQueryAndNoTest() throws IOException {
+        var ping = new PingUrl("ping", endpoint(receiver.url() + "/api/push/abc?status=up&msg=OK&ping="));
+        for (boolean isProblem : List.of(true, false)) {
+            var run = new Notification(
+                    "1", "a", Topic.SCHEDULED_RUN, isProblem, Samples.TIME, "ação &status=up", "", Optional.empty());
+            assertThat(Samples.SENDER.send(ping, run)).isEmpty();
+        }
+        var test = Notification.of("a", Topic.TEST, false, Samples.TIME, Locale.ENGLISH, "");
+        assertFailure(Samples.SENDER.send(ping, test), Kind.PERMANENT, "push-not-tested");
+
+        String start = "GET /" + SECRET + "/api/push/abc?ping=&msg=a%C3%A7%C3%A3o+%26status%3Dup&status=";
+        assertThat(receiver.requests())
+                .map(request -> request.method() + " " + request.target())
+                .containsExactly(start + "down", start + "up");
+    }
+
+    @Test
     void readsAUrlAsWindowsWritesIt() throws IOException {
         Endpoint endpoint = endpoint("");
         String text = "\uFEFF\r\n " + receiver.url().replace("http", "HTTP") + "\u00A0\r\n";

@@ -14,12 +14,16 @@ import dev.jangada.notify.Samples;
 import dev.jangada.notify.Topic;
 import dev.jangada.notify.mail.MailServer.Encryption;
 import dev.jangada.notify.mail.MailServer.Login;
+import dev.jangada.notify.outbox.Outbox;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -140,6 +144,62 @@ class EmailTest {
 
             assertThat(gateway.commandsInClear()).contains("EHLO").isSubsetOf("EHLO", "QUIT");
         }
+    }
+
+    @Test
+    void aDeferredRecipientGetsEverythingLaterAndDelaysNobody() throws Exception {
+        try (var gateway = gateway(Encryption.NONE, AUTHORITY, "127.0.0.1")) {
+            String late = "late@example.org";
+            var email = new Email(
+                    new MailServer("127.0.0.1", gateway.port(), Encryption.NONE, Optional.empty(), Optional.empty()),
+                    "jangada@example.org",
+                    List.of(OPS, "Plantão <" + late + ">"));
+            gateway.deferred().add(late);
+
+            assertThat(outbox().announce(Topic.INCIDENT, "1", "first", Optional.empty()))
+                    .isTrue();
+            assertFailure(outbox().deliver(email, Samples.SENDER), Kind.PARTIAL, "recipients-deferred");
+            assertThat(outbox().announce(Topic.INCIDENT, "2", "second", Optional.empty()))
+                    .isTrue();
+            assertFailure(outbox().deliver(email, Samples.SENDER), Kind.TEMPORARY, "mail-refused");
+            assertThat(inbox(OPS)).containsExactly("first", "second");
+
+            gateway.deferred().clear();
+            assertThat(outbox().deliver(email, Samples.SENDER)).isEmpty();
+            assertThat(outbox().deliver(email, Samples.SENDER)).isEmpty();
+            assertThat(inbox(late)).containsExactly("first", "second");
+            assertThat(inbox(OPS)).containsExactly("first", "second");
+        }
+    }
+
+    /** A new outbox, as after a restart. */
+    private Outbox outbox() {
+        return new Outbox(
+                folder.resolve("state.json"),
+                "production",
+                List.of("email"),
+                Locale.ENGLISH,
+                Clock.fixed(Samples.TIME, ZoneOffset.UTC),
+                warning -> {
+                    throw warning;
+                });
+    }
+
+    /** The last line of each message of a recipient. */
+    private List<String> inbox(String address) throws Exception {
+        var lines = new ArrayList<String>();
+        var user = server.getUserManager().getUserByEmail(address);
+        for (var stored :
+                server.getManagers().getImapHostManager().getInbox(user).getMessages()) {
+            lines.add(stored.getMimeMessage()
+                    .getContent()
+                    .toString()
+                    .strip()
+                    .lines()
+                    .toList()
+                    .getLast());
+        }
+        return lines;
     }
 
     @Test

@@ -7,7 +7,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -19,6 +21,7 @@ final class FakeMailGateway implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final List<String> inClear = new CopyOnWriteArrayList<>();
+    private final Set<String> deferred = new CopyOnWriteArraySet<>();
     private final int serverPort;
     private final Encryption encryption;
     private final SSLContext tls;
@@ -32,6 +35,11 @@ final class FakeMailGateway implements AutoCloseable {
                 untilClosed(this::serve);
             }
         });
+    }
+
+    /** The addresses that get the reply 450. The test changes the set. */
+    Set<String> deferred() {
+        return deferred;
     }
 
     int port() {
@@ -62,6 +70,8 @@ final class FakeMailGateway implements AutoCloseable {
                 }
                 if (line.startsWith("RCPT TO:<nobody")) {
                     write(client, "550 no such user\r\n");
+                } else if (deferred.contains(line.strip().replaceFirst("^RCPT TO:<(.*)>$", "$1"))) {
+                    write(client, "450 try again later\r\n");
                 } else {
                     write(server, line);
                 }

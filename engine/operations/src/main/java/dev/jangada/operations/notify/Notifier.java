@@ -151,8 +151,12 @@ public final class Notifier implements AutoCloseable {
         report(Topic.SCHEDULED_RUN, targets.runPing(), check);
     }
 
-    /** Reports the result of scheduled volume backups. Single volumes that failed are found by {@link #check}. */
+    /**
+     * Reports the result of scheduled volume backups. Single volumes that failed are found by {@link #check}. The monitor of the run gets only
+     * a failure, because a success could hide the failure of a later run.
+     */
     public void volumeRunEnded(RunStatus run) {
+        run.firstFailure().ifPresent(step -> ping(targets.runPing(), Topic.VOLUMES, Optional.of(explain(run, step))));
         String subject = "run";
         Check check = run.steps().stream()
                 .filter(step -> step.outcome() == StepResult.Outcome.FAILED)
@@ -291,16 +295,20 @@ public final class Notifier implements AutoCloseable {
 
     /** Reports some checks, and pings a monitor with the result of the first. */
     private void report(Topic topic, Optional<Target> monitor, Check... checks) {
-        monitor.ifPresent(target -> {
-            Optional<Check.Finding> finding = checks[0].finding();
-            String text = finding.map(Check.Finding::text).orElse("");
-            pings.put(target.name(), Notification.of(name, topic, finding.isPresent(), clock.instant(), locale, text));
-            wake(target);
-        });
+        ping(monitor, topic, checks[0].finding().map(Check.Finding::text));
         Outbox messages = outbox;
         if (messages != null) {
             queue(() -> messages.report(topic, List.of(checks)));
         }
+    }
+
+    private void ping(Optional<Target> monitor, Topic topic, Optional<String> problem) {
+        monitor.ifPresent(target -> {
+            pings.put(
+                    target.name(),
+                    Notification.of(name, topic, problem.isPresent(), clock.instant(), locale, problem.orElse("")));
+            wake(target);
+        });
     }
 
     /** Does work that may queue notifications. Whatever goes wrong in it must not end a backup or the recorder. */
