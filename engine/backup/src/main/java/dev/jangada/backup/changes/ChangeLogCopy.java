@@ -1,11 +1,11 @@
 package dev.jangada.backup.changes;
 
 import dev.jangada.concurrent.Workers;
+import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.RecentFiles;
-import dev.jangada.repository.format.Id;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,8 +19,8 @@ public final class ChangeLogCopy {
     private ChangeLogCopy() {}
 
     /**
-     * Copies the newest snapshot of the log and the recent files that it lacks. Deletes recent files of earlier copies that are no longer
-     * needed.
+     * Adds to the log of the target what it lacks. What has expired in the source stays in the target, and what has expired in the
+     * target does not return. Deletes recent files of earlier copies that are no longer needed.
      *
      * @param warn called for what could not be copied or deleted
      * @return up to where the target has the changes; empty if nothing was copied
@@ -29,7 +29,8 @@ public final class ChangeLogCopy {
     public static Optional<Point> copy(Repository source, Repository target, String cluster, Consumer<Problem> warn) {
         ChangeLog log = ChangeLog.open(source, cluster);
         log.warnings().forEach(warn);
-        if (!ChangeLog.open(target, cluster).timelines().stream().allMatch(timeline -> has(log, timeline))) {
+        ChangeLog before = ChangeLog.open(target, cluster);
+        if (!before.timelines().stream().allMatch(timeline -> has(log, timeline) && agrees(log, before, timeline))) {
             warn.accept(
                     new Problem(ExitCode.INCOMPLETE, ChangesMessage.CHANGES_NOT_COPIED, cluster, target.location()));
             return Optional.empty();
@@ -42,22 +43,36 @@ public final class ChangeLogCopy {
                 log.catalog().unfolded().values().stream()
                         .flatMap(List::stream)
                         .filter(name -> !existing.contains(name.text()))
+                        .filter(name -> !before.catalog().folded().index().covers(name.timeline(), name.span()))
                         .toList(),
                 copies.backend().connections(),
                 name -> copy(source.recent(), copies, name, damage::add));
         damage.forEach(warn);
-        List<Id> newest = ChangesSnapshot.newestFirst(log.catalog().snapshots(), cluster).stream()
-                .skip(log.catalog().damage().size())
-                .limit(1)
-                .map(ChangesSnapshot::id)
-                .toList();
-        source.copyTo(target, newest, copied -> {}).lockProblem().ifPresent(warn);
+        FoldedCopy.run(source, target, cluster, warn);
         ChangeLog copied = ChangeLog.open(target, cluster);
         deleteFolded(copies, cluster, copied.catalog().folded().index(), warn);
         return copied.storedUpTo();
     }
 
-    /** A recorder may have written to the target, and a copy would hide its changes. */
+    /** A recorder of another etcd may have continued the timeline in the target, and two histories must not be joined. */
+    private static boolean agrees(ChangeLog source, ChangeLog target, Timeline timeline) {
+        long last = timeline.last().revision();
+        try {
+            List<Change> copied =
+                    target.changesOf(timeline.id(), timeline.spans().getLast(), last);
+            List<Change> original = source.timeline(timeline.id())
+                    .flatMap(found -> found.spanOf(last))
+                    .map(span -> source.changesOf(timeline.id(), span, last))
+                    .orElse(List.of());
+            return copied.isEmpty() || original.isEmpty() || copied.equals(original);
+        } catch (Problem e) {
+            // Damage must not keep the other changes from being copied.
+            Damage.require(e);
+            return true;
+        }
+    }
+
+    /** A recorder may have written to the target, and a copy would mix its changes with others. */
     private static boolean has(ChangeLog source, Timeline timeline) {
         Optional<FoldIndex.Entry> folded = Optional.ofNullable(
                 source.catalog().folded().index().timelines().get(timeline.id()));

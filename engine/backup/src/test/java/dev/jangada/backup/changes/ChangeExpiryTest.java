@@ -17,11 +17,13 @@ import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +124,68 @@ class ChangeExpiryTest {
                         Problem.class, problem -> assertThat(problem.code()).isEqualTo("base-stays"));
         assertThat(forgetter.plan(List.of(first), true, timeOf(5)).removed()).hasSize(1);
         assertThat(forgetter.plan(List.of(second), false, timeOf(5)).removed()).hasSize(1);
+    }
+
+    @Test
+    void aCopyOnlyAddsChangesAndOnlyTheTargetExpiresThem() {
+        var warnings = new ArrayList<Problem>();
+        try (Repository target = PlainRepository.init(root.resolve("second"))) {
+            Runnable copy = () -> ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add);
+            recording.files(5).fold();
+            recording.files(8);
+            copy.run();
+
+            recording.backup(8);
+            recording.files(12).fold();
+            ChangeExpiry.plan(recording.repository, CLUSTER, timeOf(10)).applyCuts(recording.repository);
+            assertThat(recording.log().at(3)).isEmpty();
+            recording.files(14);
+            copy.run();
+
+            ChangeLog copied = ChangeLog.open(target, CLUSTER);
+            assertThat(copied.live().orElseThrow().spans()).containsExactly(new Span(0, 14, timeOf(0), timeOf(14)));
+            assertThat(Recording.all(copied.read(recording.timeline, 0, 14, ChangeFilter.ALL)))
+                    .isEqualTo(Recording.history(0, 14));
+            assertThat(copied.at(timeOf(7))).contains(new Point(recording.timeline, 7, timeOf(7)));
+
+            Set<Id> snapshots = target.snapshots().all().keySet();
+            copy.run();
+            assertThat(target.snapshots().all()).containsOnlyKeys(snapshots);
+
+            ChangeExpiry.plan(target, CLUSTER, timeOf(100)).applyCuts(target);
+            recording.files(18).fold();
+            copy.run();
+
+            copied = ChangeLog.open(target, CLUSTER);
+            assertThat(copied.live().orElseThrow().spans()).containsExactly(new Span(14, 18, timeOf(14), timeOf(18)));
+            assertThat(Recording.all(copied.read(recording.timeline, 14, 18, ChangeFilter.ALL)))
+                    .isEqualTo(Recording.history(14, 18));
+
+            ChangeExpiry.plan(recording.repository, CLUSTER, timeOf(100)).applyCuts(recording.repository);
+            copy.run();
+            assertThat(ChangeLog.open(target, CLUSTER).at(16)).hasSize(1);
+            assertThat(warnings).isEmpty();
+            assertThat(target.check(PackSelection.all()).isIntact()).isTrue();
+        }
+    }
+
+    @Test
+    void aCopyNeverJoinsTwoHistories() {
+        var warnings = new ArrayList<Problem>();
+        try (Repository target = PlainRepository.init(root.resolve("second"))) {
+            recording.files(3);
+            ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add);
+            ChangeWriter other = ChangeWriter.open(target, CLUSTER, root.resolve("failover"), 0);
+            other.append(List.of(Recording.put(4, 0, "/registry/configmaps/other/c", new byte[1], 0)));
+            other.flush();
+            recording.files(6).fold();
+
+            assertThat(ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add))
+                    .isEmpty();
+            assertThat(warnings)
+                    .singleElement()
+                    .satisfies(hasProblem(ChangesMessage.CHANGES_NOT_COPIED, CLUSTER, target.location()));
+        }
     }
 
     @Test
