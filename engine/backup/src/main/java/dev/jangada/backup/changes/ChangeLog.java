@@ -8,6 +8,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -125,6 +126,11 @@ public final class ChangeLog {
 
     Catalog catalog() {
         return catalog;
+    }
+
+    /** Returns the snapshots of all kinds that the repository had when the log was opened. */
+    public Map<Id, Snapshot> snapshots() {
+        return Collections.unmodifiableMap(catalog.snapshots());
     }
 
     /** Returns the damage that was noticed on opening. The log may then end earlier than what was recorded. */

@@ -6,7 +6,7 @@ import dev.jangada.backup.changes.ChangeStream;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.changes.Window;
-import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.moment.BaseChoice;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -116,8 +116,8 @@ public record LogSummary(
 
     /** The name of a point as {@code backup:ID@REVISION}; empty if no backup leads to it. */
     public Optional<String> source(Point point) {
-        return log.base(point, Backup::hasAllObjects)
-                .or(() -> log.base(point))
+        return new BaseChoice(log)
+                .of(point)
                 .map(base -> base.backup().sourceName()
                         + (point.revision() > base.revision() ? "@" + point.revision() : ""));
     }

@@ -13,11 +13,13 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,7 @@ public final class Moments {
 
     private final Backups backups;
     private final ChangeLog log;
+    private final BaseChoice choice;
     private final String cluster;
     private final Optional<Backup> only;
     private final UnrecordedChanges unrecorded;
@@ -56,6 +59,7 @@ public final class Moments {
             Consumer<Problem> warn) {
         this.backups = backups;
         this.log = ChangeLog.open(backups.repository(), cluster);
+        this.choice = new BaseChoice(log);
         this.cluster = cluster;
         this.only = only;
         this.unrecorded = unrecorded;
@@ -187,7 +191,7 @@ public final class Moments {
         Timeline timeline = log.timeline(point.timeline()).orElseThrow();
         Optional<BaseBackup> base = only.isPresent()
                 ? log.base(point, backup -> backup.id().equals(only.get().id()))
-                : log.base(point, Backup::hasAllObjects).or(() -> log.base(point));
+                : choice.of(point);
         return base.map(found -> new Moment(
                 found,
                 point.revision(),
@@ -228,13 +232,19 @@ public final class Moments {
         }
     }
 
-    /** The backups to try, in order: the newest one with all objects, then the newest of all if that is another one. */
+    /** The backups to try, in order and each once: the newest preferred one, the newest with all objects, and the newest of all. */
     private List<Moment> bases(Predicate<Moment> wanted) {
         Optional<Moment> newest = backups(_ -> true).filter(wanted).findFirst();
-        if (newest.isEmpty() || newest.get().base().backup().hasAllObjects()) {
+        if (newest.isEmpty() || choice.isPreferred(newest.get().base().backup())) {
             return newest.stream().toList();
         }
-        return Stream.concat(backups(Backup::hasAllObjects).filter(wanted).findFirst().stream(), newest.stream())
+        var seen = new HashSet<Id>();
+        return Stream.of(
+                        backups(choice::isPreferred).filter(wanted).findFirst(),
+                        backups(Backup::hasAllObjects).filter(wanted).findFirst(),
+                        newest)
+                .flatMap(Optional::stream)
+                .filter(each -> seen.add(each.base().backup().id()))
                 .toList();
     }
 

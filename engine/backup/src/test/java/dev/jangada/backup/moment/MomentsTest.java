@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
@@ -43,6 +45,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -116,6 +119,51 @@ final class MomentsTest {
             rest = line.arguments().getLast();
         }
         return names;
+    }
+
+    @Test
+    void aMomentPrefersABackupWhoseNewestVerificationHasNotFailed() {
+        Backup older = cluster.record();
+        cluster.configMap("a", "1");
+        Backup newer = cluster.record();
+        long revision = cluster.configMap("a", "2");
+
+        verified(newer, Evidence.Verdict.FAILED, 30);
+        Moment moment = cluster.moments().at(revision);
+        assertThat(moment.base().backup().id()).isEqualTo(older.id());
+        assertThat(values(cluster.open(moment), "ConfigMap")).containsExactly("a=2");
+        assertThat(cluster.moments().newest(cluster.time).base().backup().id()).isEqualTo(older.id());
+        assertThat(cluster.moments(Optional.of(newer), UnrecordedChanges.NONE)
+                        .at(revision)
+                        .base()
+                        .backup()
+                        .id())
+                .as("if it is named")
+                .isEqualTo(newer.id());
+
+        verified(older, Evidence.Verdict.FAILED, 20);
+        assertThat(cluster.moments().at(revision).base().backup().id())
+                .as("if all have failed")
+                .isEqualTo(newer.id());
+
+        verified(older, Evidence.Verdict.OK, 10);
+        verified(newer, Evidence.Verdict.OK, 10);
+        assertThat(cluster.moments().at(revision).base().backup().id())
+                .as("after a repair")
+                .isEqualTo(newer.id());
+    }
+
+    private void verified(Backup backup, Evidence.Verdict verdict, int secondsAgo) {
+        var _ = new EvidenceStore(cluster.repository)
+                .add(Evidence.of(
+                        Evidence.Kind.VERIFY,
+                        backup,
+                        Instant.now().minusSeconds(secondsAgo),
+                        Duration.ZERO,
+                        verdict,
+                        "jangada test",
+                        Map.of(),
+                        List.of()));
     }
 
     @Test
