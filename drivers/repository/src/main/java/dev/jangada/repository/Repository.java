@@ -5,6 +5,8 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.CachingBackend;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.RetryingBackend;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
@@ -19,12 +21,14 @@ import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.documents.StatusFile;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.index.ReloadableIndex;
 import dev.jangada.repository.lock.LocalLockRegistry;
 import dev.jangada.repository.lock.Locks;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
@@ -140,6 +144,24 @@ public final class Repository implements AutoCloseable {
     /** Returns the repository's config: ID, format version, chunker polynomial. */
     public RepositoryConfig configuration() {
         return unlocked.configuration();
+    }
+
+    /**
+     * Checks with one request that the location still holds this repository. A process that runs for long calls this before it writes,
+     * because files with this key would damage a repository that has replaced it.
+     *
+     * @throws Problem if the config file is missing, or is not the one that was opened
+     */
+    public void requireSame() {
+        try {
+            if (!RepositoryConfig.decrypt(direct.load(Handle.CONFIG), unlocked.key())
+                    .id()
+                    .equals(configuration().id())) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.REPOSITORY_REPLACED, location());
+            }
+        } catch (MissingFileException | MalformedException e) {
+            throw new Problem(e, ExitCode.FAILED, RepositoryMessage.REPOSITORY_REPLACED, location());
+        }
     }
 
     /** Whether directories are cached on this machine. If not, reading one takes a request to the storage. */

@@ -65,5 +65,6 @@ public enum RepositoryMessage implements Message {
     NESTED_CONFIG,
     NESTED_KEY_MISSING,
     NESTED_KEY_STALE,
-    NESTED_DISK_FULL
+    NESTED_DISK_FULL,
+    REPOSITORY_REPLACED
 }

@@ -68,10 +68,7 @@ public final class ChangeWriter {
      */
     public static ChangeWriter open(Repository repository, String cluster, Path spool, long maxSpoolBytes) {
         var waiting = new Spool(
-                repository.recent(),
-                cluster,
-                spool.resolve(repository.configuration().id()),
-                maxSpoolBytes);
+                repository, cluster, spool.resolve(repository.configuration().id()), maxSpoolBytes);
         waiting.upload(end -> {});
         var writer = new ChangeWriter(repository, cluster, waiting);
         ChangeLog log = ChangeLog.open(repository, cluster);
@@ -184,9 +181,9 @@ public final class ChangeWriter {
     }
 
     /**
-     * Stores what was added, usually with one request. Does nothing if nothing was added or confirmed.
+     * Stores what was added, usually with one write. Does nothing if nothing was added or confirmed.
      *
-     * @throws Problem if the repository cannot be written; the changes then wait in the spool for the next call
+     * @throws Problem if the repository cannot be written or was replaced; the changes then wait in the spool for the next call
      */
     public void flush() {
         synchronized (this) {

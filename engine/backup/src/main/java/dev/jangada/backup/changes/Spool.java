@@ -2,6 +2,7 @@ package dev.jangada.backup.changes;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.RecentFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ final class Spool {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Waiting(String name, long size, byte @Nullable [] content, Point end) {}
 
+    private final Repository repository;
     private final RecentFiles remote;
     private final RecentFiles local;
     private final long maxDiskBytes;
@@ -35,8 +37,9 @@ final class Spool {
     private long memoryBytes;
 
     /** Takes over the files that an earlier process has left. */
-    Spool(RecentFiles remote, String cluster, Path directory, long maxDiskBytes) {
-        this.remote = remote;
+    Spool(Repository repository, String cluster, Path directory, long maxDiskBytes) {
+        this.repository = repository;
+        this.remote = repository.recent();
         this.local = remote.in(directory);
         this.maxDiskBytes = maxDiskBytes;
         if (Files.isDirectory(directory)) {
@@ -107,6 +110,7 @@ final class Spool {
             for (Waiting file = first(); file != null; file = first()) {
                 Optional<byte[]> content = file.content == null ? local.load(file.name) : Optional.of(file.content);
                 if (content.isPresent()) {
+                    repository.requireSame();
                     remote.save(file.name, content.get());
                     stored.accept(file.end);
                 }

@@ -133,6 +133,7 @@ final class Upkeep {
                 return;
             }
             try {
+                backups.repository().requireSame();
                 work.run();
                 trouble.succeeded();
                 pauses = RETRY.start();

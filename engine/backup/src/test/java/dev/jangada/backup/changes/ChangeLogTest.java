@@ -304,7 +304,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void aFlushIsOneRequestAndOnlyHeartbeatsCanWait() {
+    void aFlushIsOneCheckAndOneWriteAndOnlyHeartbeatsCanWait() {
         recording.files(1);
         var requests = new ArrayList<String>();
         recording.beforeRequest = (request, subject) -> requests.add(request);
@@ -316,7 +316,7 @@ class ChangeLogTest {
         assertThat(recording.writer.hasUrgent()).isTrue();
         recording.writer.flush();
 
-        assertThat(requests).containsExactly("save");
+        assertThat(requests).containsExactly("load", "save");
         assertThatThrownBy(() -> recording.writer.append(Recording.revision(5)))
                 .isInstanceOf(IllegalArgumentException.class);
     }

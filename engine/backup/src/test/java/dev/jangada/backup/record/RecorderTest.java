@@ -32,6 +32,7 @@ import dev.jangada.lab.SshServer;
 import dev.jangada.lab.Standalone;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -448,6 +450,47 @@ final class RecorderTest {
         etcd.member(0).kill();
         record().close();
         assertThat(changes(stored, last)).extracting(Change::keyText).containsExactly("waits");
+    }
+
+    @Test
+    void nothingIsWrittenToARepositoryThatHasReplacedTheOpenOne() throws IOException {
+        EtcdGateway gateway = start(EtcdVersion.V3_6, 1);
+        long stored = recordOnce();
+        Path location = folder.resolve("repository");
+        Path earlier = folder.resolve("earlier");
+        Path other = folder.resolve("other");
+        PlainRepository.init(other).close();
+        List<Path> untouched = files(other);
+
+        long last;
+        try (var recorder = new RunningRecorder(repository, etcd, folder, Duration.ofSeconds(2))) {
+            Files.move(location, earlier);
+            Files.move(other, location);
+            last = gateway.put("waits", VALUE);
+            recorder.awaitWarning(RecorderMessage.RECORDER_FOLD_FAILED);
+            recorder.await(() -> Optional.ofNullable(recorder.state)
+                    .filter(state -> state.spooledBytes() > 0)
+                    .isPresent());
+            recorder.clockOffset = Duration.ofHours(1);
+            recorder.await(() -> Optional.ofNullable(recorder.state)
+                    .filter(state -> !state.isUpToDate())
+                    .flatMap(RecorderState::behind)
+                    .filter(why -> why.getCause() instanceof Problem cause
+                            && cause.message() == RepositoryMessage.REPOSITORY_REPLACED)
+                    .isPresent());
+
+            Files.move(location, other);
+            Files.move(earlier, location);
+            recorder.awaitStored(last);
+        }
+        assertThat(files(other)).isEqualTo(untouched);
+        assertThat(changes(stored, last)).extracting(Change::keyText).containsExactly("waits");
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.sorted().toList();
+        }
     }
 
     @Test

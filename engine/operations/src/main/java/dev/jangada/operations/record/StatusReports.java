@@ -39,6 +39,7 @@ final class StatusReports implements RecorderListener, AutoCloseable {
     /** A recorder that is behind has already reported why it cannot write. */
     private boolean write(Instant storedUpTo, boolean isUpToDate) {
         try {
+            publisher.repository().requireSame();
             publisher.recorded(storedUpTo);
             hasWarned = false;
         } catch (Problem problem) {
