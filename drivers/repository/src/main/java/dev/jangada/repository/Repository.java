@@ -43,6 +43,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -356,13 +357,28 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if a snapshot cannot be read completely or written; those reported before have been copied
      */
     public CopyResult copyTo(Repository target, Collection<Id> snapshots, Consumer<CopiedSnapshot> each) {
+        return copyTo(target, snapshots, each, (_, problem) -> {
+            throw problem;
+        });
+    }
+
+    /**
+     * Copies snapshots as the other method does, but skips those whose data is damaged.
+     *
+     * @param damaged called for each snapshot that is skipped
+     */
+    public CopyResult copyTo(
+            Repository target,
+            Collection<Id> snapshots,
+            Consumer<CopiedSnapshot> each,
+            BiConsumer<Id, Problem> damaged) {
         Optional<RepositoryLock> reading = lockForReading();
         RepositoryLock writing = null;
         try {
             writing = target.locks().lockShared();
             var copier = new SnapshotCopier(
-                    files(), writing.fence(target.files()), writing, target.index.reload(), target.options.writing());
-            List<CopiedSnapshot> copied = copier.copy(snapshots, each);
+                    files(), writing.fence(target.files()), writing, target.index::reload, target.options.writing());
+            List<CopiedSnapshot> copied = copier.copy(snapshots, each, damaged);
             reading.ifPresent(RepositoryLock::ensureHeld);
             writing.close();
             return new CopyResult(copied, writing.deletionProblem());

@@ -275,9 +275,14 @@ public final class Backups {
      *
      * @param target the repository to copy to, open; the caller closes it
      * @param each called with the result of each backup, oldest first
-     * @throws Problem if a backup cannot be read completely or not written; those that were reported before are stored
+     * @param damaged called instead for a backup whose data is damaged; the others are still copied
+     * @throws Problem if a repository cannot be read or written; those that were reported before are stored
      */
-    public CopyResult copy(Repository target, Collection<Backup> backups, Consumer<CopiedSnapshot> each) {
-        return repository.copyTo(target, backups.stream().map(Backup::id).toList(), each);
+    public CopyResult copy(
+            Repository target,
+            Collection<Backup> backups,
+            Consumer<CopiedSnapshot> each,
+            BiConsumer<Id, Problem> damaged) {
+        return repository.copyTo(target, backups.stream().map(Backup::id).toList(), each, damaged);
     }
 }

@@ -156,7 +156,9 @@ final class KeptBackupsTest extends OnShore {
         try (Repository other = Repository.init(
                         new LocalBackend(directory.resolve("other")), "outra".toCharArray(), Shore.options())
                 .repository()) {
-            var copied = backups.copy(other, List.of(backup), each -> {});
+            var copied = backups.copy(other, List.of(backup), each -> {}, (_, problem) -> {
+                throw problem;
+            });
             assertThat(copied.snapshots()).hasSize(1);
             var there = new Backups(other);
             Backup copy = there.find("latest", Optional.of(Shore.CLUSTER));

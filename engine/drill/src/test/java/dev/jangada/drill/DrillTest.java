@@ -319,7 +319,9 @@ final class DrillTest {
         try (Repository target = Repository.init(
                         new LocalBackend(copy), DrillLab.PASSPHRASE.toCharArray(), DrillLab.options())
                 .repository()) {
-            var _ = lab.backups().copy(target, List.of(backup), _ -> {});
+            var _ = lab.backups().copy(target, List.of(backup), _ -> {}, (_, problem) -> {
+                throw problem;
+            });
         }
         try (Stream<Path> packs = Files.walk(copy.resolve("data"))) {
             Files.delete(packs.filter(Files::isRegularFile)

@@ -97,7 +97,8 @@ enum BackupCommandMessage implements Message {
     EVIDENCE_FORGOTTEN,
     EXPORTED_SETTINGS,
     ETCD_UNCONFIGURED,
-    HEAD_DRILL;
+    HEAD_DRILL,
+    COPY_DAMAGED;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

@@ -97,43 +97,62 @@ final class BackupCopyCommand implements Callable<Integer> {
                     : ids.stream().map(id -> use.find(jangada, backups, id)).toList();
             ObjectNode json = BackupJson.document();
             var copies = json.putArray("copies");
-            CopyResult result = backups.copy(target, wanted, copied -> {
-                if (output.isJson()) {
-                    copies.addObject()
-                            .put("id", copied.source().toString())
-                            .put("copy", copied.copy().toString())
-                            .put("wasThere", copied.existed())
-                            .put("storedBytes", copied.storedBytes());
-                } else {
-                    text(copied);
-                }
-            });
+            var lost = new ArrayList<Problem>();
+            CopyResult result = backups.copy(
+                    target,
+                    wanted,
+                    copied -> {
+                        if (output.isJson()) {
+                            copies.addObject()
+                                    .put("id", copied.source().toString())
+                                    .put("copy", copied.copy().toString())
+                                    .put("wasThere", copied.existed())
+                                    .put("storedBytes", copied.storedBytes());
+                        } else {
+                            text(copied);
+                        }
+                    },
+                    (id, problem) -> lost.add(new Problem(
+                            problem, ExitCode.CORRUPT, BackupCommandMessage.COPY_DAMAGED, id.brief(), problem)));
             for (String cluster : ids.isEmpty() ? ChangeLog.clusters(repository) : List.<String>of()) {
                 if (whose.isEmpty() || whose.get().equals(cluster)) {
-                    ChangeLogCopy.copy(repository, target, cluster, problem -> {
-                                if (problem.exitCode() == ExitCode.CORRUPT
-                                        || problem.exitCode() == ExitCode.INCOMPLETE) {
-                                    passed.incrementAndGet();
-                                }
-                                terminal.warn(problem);
-                            })
-                            .ifPresent(end -> copiedChanges(json, cluster, end));
+                    try {
+                        ChangeLogCopy.copy(repository, target, cluster, problem -> {
+                                    if (problem.exitCode() == ExitCode.CORRUPT
+                                            || problem.exitCode() == ExitCode.INCOMPLETE) {
+                                        passed.incrementAndGet();
+                                    }
+                                    terminal.warn(problem);
+                                })
+                                .ifPresent(end -> copiedChanges(json, cluster, end));
+                    } catch (Problem problem) {
+                        if (problem.exitCode() != ExitCode.CORRUPT) {
+                            throw problem;
+                        }
+                        lost.add(problem);
+                    }
                 }
             }
-            passed.addAndGet(copyVolumes(repository, target, whose, ids.isEmpty() ? List.of() : wanted, json));
+            SecondCopy volumes = copyVolumes(repository, target, whose, ids.isEmpty() ? List.of() : wanted, json);
+            passed.addAndGet(volumes.damaged().size());
+            lost.addAll(volumes.lost());
             if (output.isJson()) {
                 JsonOutput.print(terminal, json);
             } else if (wanted.isEmpty()) {
                 BackupListCommand.printNone(jangada, use, backups, whose);
             }
             result.lockProblem().ifPresent(terminal::warn);
+            if (!lost.isEmpty()) {
+                terminal.out().flush();
+                lost.forEach(terminal::warn);
+                return ExitCode.CORRUPT.code();
+            }
             // One that cannot be read may be a backup that is not copied.
             return (passed.get() == 0 ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
         }
     }
 
-    /** Returns how many volume backups are damaged and were skipped. */
-    private int copyVolumes(
+    private SecondCopy copyVolumes(
             Repository source, Repository target, Optional<String> whose, List<Backup> named, ObjectNode json) {
         Terminal terminal = jangada.terminal();
         terminal.out().flush();
@@ -158,7 +177,7 @@ final class BackupCopyCommand implements Callable<Integer> {
         } else if (!copy.copies().isEmpty()) {
             terminal.say(VolumeDataMessage.VOLUMES_COPIED, copy.added(), existing, terminal.size(copy.storedBytes()));
         }
-        return copy.damaged().size();
+        return copy;
     }
 
     /** The cluster whose backups are copied if none is named. */

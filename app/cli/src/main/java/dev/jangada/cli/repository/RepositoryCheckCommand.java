@@ -1,6 +1,7 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.Backups;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
@@ -19,6 +20,8 @@ import dev.jangada.repository.check.CheckFinding;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
 import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -83,6 +86,14 @@ final class RepositoryCheckCommand implements Callable<Integer> {
                     jangada.terminal().warn(problem);
                     isIntact &= problem.exitCode() != ExitCode.CORRUPT;
                 }
+            }
+            MissingVolumes missing = MissingVolumes.find(repository, new Backups(repository).list(Optional.empty()));
+            missing.problem(repository.location()).ifPresent(jangada.terminal()::warn);
+            if (missing.count() > 0) {
+                isIntact = false;
+                ObjectNode lost = json.putObject("missingVolumes").put("count", missing.count());
+                missing.names().forEach(lost.putArray("volumes")::add);
+                missing.backups().stream().map(Id::toString).forEach(lost.putArray("backups")::add);
             }
             if (output.isJson()) {
                 JsonOutput.print(jangada.terminal(), json.put("sound", isIntact));

@@ -1,6 +1,8 @@
 package dev.jangada.repository.copy;
 
 import dev.jangada.concurrent.Workers;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
@@ -20,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Copies snapshots to another repository one after the other: packs, then index, then snapshot. Snapshots that exist
@@ -31,8 +35,10 @@ public final class SnapshotCopier {
     private final EncryptedFiles from;
     private final EncryptedFiles to;
     private final RepositoryLock lock;
-    private final BlobWriter writer;
-    private final BlobCopier blobs;
+    private final Supplier<MasterIndex> toIndex;
+    private final WriteSettings settings;
+    private BlobWriter writer;
+    private BlobCopier blobs;
     /** The target's snapshots by their original IDs. */
     private final Map<Id, List<Existing>> there = new HashMap<>();
     /** The root trees that are complete in the target. */
@@ -44,15 +50,21 @@ public final class SnapshotCopier {
      * @param from the source; nothing may be removed there during the copy
      * @param to the target
      * @param lock a shared lock on the target, held until the copy has ended
-     * @param toIndex the target's index, read under that lock
+     * @param toIndex reads the target's index under that lock
      * @param settings how packs are written
      */
     public SnapshotCopier(
-            EncryptedFiles from, EncryptedFiles to, RepositoryLock lock, MasterIndex toIndex, WriteSettings settings) {
+            EncryptedFiles from,
+            EncryptedFiles to,
+            RepositoryLock lock,
+            Supplier<MasterIndex> toIndex,
+            WriteSettings settings) {
         this.from = from;
         this.to = to;
         this.lock = lock;
-        this.writer = new BlobWriter(to, toIndex, settings);
+        this.toIndex = toIndex;
+        this.settings = settings;
+        this.writer = new BlobWriter(to, toIndex.get(), settings);
         this.blobs = new BlobCopier(from, writer, to.key());
     }
 
@@ -61,16 +73,28 @@ public final class SnapshotCopier {
      *
      * @param snapshots IDs of the snapshots
      * @param each called after each snapshot
-     * @throws dev.jangada.problem.Problem if a snapshot cannot be read completely or written; those before it have been
+     * @param damaged called instead for a snapshot whose data is damaged; unless it throws, the others are still copied
+     * @throws Problem if a snapshot cannot be read for another reason, or written; those before it have been
      *     copied
      */
-    public List<CopiedSnapshot> copy(Collection<Id> snapshots, Consumer<CopiedSnapshot> each) {
+    public List<CopiedSnapshot> copy(
+            Collection<Id> snapshots, Consumer<CopiedSnapshot> each, BiConsumer<Id, Problem> damaged) {
         boolean whole = false;
         try {
             readTargetSnapshots();
             var done = new ArrayList<CopiedSnapshot>();
             for (Chosen chosen : oldestFirst(snapshots)) {
-                CopiedSnapshot copied = copy(chosen);
+                CopiedSnapshot copied;
+                try {
+                    copied = copy(chosen);
+                } catch (Problem problem) {
+                    if (problem.exitCode() != ExitCode.CORRUPT) {
+                        throw problem;
+                    }
+                    damaged.accept(chosen.id(), problem);
+                    startAfresh();
+                    continue;
+                }
                 done.add(copied);
                 each.accept(copied);
             }
@@ -82,6 +106,13 @@ public final class SnapshotCopier {
                 writer.abandon();
             }
         }
+    }
+
+    /** After a failure, blobs are reserved and trees are marked as seen that were never stored, and a later snapshot may need them. */
+    private void startAfresh() {
+        writer.abandon();
+        writer = new BlobWriter(to, toIndex.get(), settings);
+        blobs = new BlobCopier(from, writer, to.key());
     }
 
     private void readTargetSnapshots() {

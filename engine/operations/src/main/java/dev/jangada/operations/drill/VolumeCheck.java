@@ -6,6 +6,7 @@ import dev.jangada.drill.report.CheckResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRun;
@@ -39,8 +40,7 @@ final class VolumeCheck {
             if (asOf instanceof AsOf.OfBackup(Backup backup)) {
                 var store = new VolumeStore(repository);
                 Optional<VolumeRuns.Entry> run = store.runs().of(backup);
-                // The record of a run is in the outer repository, and retention keeps its volumes with the backup.
-                long missing = run.map(VolumeRuns.Entry::volumes).orElse(0L) - storedVolumes(store, backup);
+                long missing = MissingVolumes.find(repository, List.of(backup)).count();
                 if (missing > 0) {
                     return List.of(CheckResult.failed(
                             Check.VOLUMES, DrillOperationMessage.VOLUMES_MISSING, missing, repository.location()));
@@ -102,11 +102,5 @@ final class VolumeCheck {
                     run.gaps().getFirst().name().toString(),
                     run.gaps().size() - 1));
         }
-    }
-
-    private static long storedVolumes(VolumeStore store, Backup backup) {
-        return store.catalog(Optional.of(backup.cluster())).all().stream()
-                .filter(volume -> !volume.isUndoCopy() && volume.origin().belongsTo(backup))
-                .count();
     }
 }

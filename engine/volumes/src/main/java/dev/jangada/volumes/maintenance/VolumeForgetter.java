@@ -158,6 +158,8 @@ public final class VolumeForgetter {
     public List<Problem> execute(VolumeRemoval plan) {
         var locks = new ArrayList<Problem>();
         if (!plan.removed().isEmpty()) {
+            // First, so that an interruption leaves no record that names a missing volume backup.
+            rewriteRuns(plan, locks);
             repository
                     .nested()
                     .orElseThrow()
@@ -172,6 +174,45 @@ public final class VolumeForgetter {
                     .ifPresent(locks::add);
         }
         return locks;
+    }
+
+    /** Takes volume backups out of the records of existing backups, because they would count as {@link MissingVolumes}. */
+    private void rewriteRuns(VolumeRemoval plan, List<Problem> locks) {
+        List<Backup> backups = new Backups(repository).list(Optional.empty());
+        var replaced = new ArrayList<Id>();
+        for (VolumeRuns.Entry entry : store.runs().list(Optional.empty())) {
+            List<VolumeBackup> removed = plan.removed().stream()
+                    .filter(volume -> !volume.isUndoCopy()
+                            && volume.origin().backup().equals(entry.origin().backup()))
+                    .toList();
+            if (removed.isEmpty()
+                    || plan.removedRuns().contains(entry)
+                    || backups.stream().noneMatch(entry.origin()::belongsTo)) {
+                continue;
+            }
+            read(entry).ifPresent(run -> {
+                List<VolumeRun.Stored> left = run.stored().stream()
+                        .filter(stored -> removed.stream().noneMatch(volume -> MissingVolumes.isSame(stored, volume)))
+                        .toList();
+                if (left.size() < run.stored().size()) {
+                    store.runs()
+                            .add(new VolumeRun(
+                                    run.origin(),
+                                    run.started(),
+                                    run.finished(),
+                                    run.isLimited(),
+                                    left,
+                                    run.gaps(),
+                                    run.notCovered(),
+                                    run.failure()))
+                            .ifPresent(locks::add);
+                    replaced.add(entry.id());
+                }
+            });
+        }
+        if (!replaced.isEmpty()) {
+            repository.forget(replaced).ifPresent(locks::add);
+        }
     }
 
     private static List<Id> ids(List<VolumeBackup> volumes) {

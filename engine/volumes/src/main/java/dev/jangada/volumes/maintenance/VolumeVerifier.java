@@ -33,19 +33,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Verifies volume data and stores the verdict as an audit record. Every verification checks the structure of the whole volume repository, and
- * reads the parts again in which the last one found damage, so that a good verdict never hides a bad one.
+ * Verifies volume data and stores the verdict as an audit record. Every verification checks the structure of the whole volume repository,
+ * looks for the {@link MissingVolumes} of the whole cluster, and reads the parts again in which the last one found damage, so that a good verdict never hides a bad one.
  */
 public final class VolumeVerifier {
 
     /** Successive samples read all packs in this many parts. */
     private static final int SAMPLE_PARTS = 30;
 
-    private static final int MAX_NAMED_VOLUMES = 5;
+    private static final CheckReport NOTHING_READ =
+            new CheckReport(List.of(), List.of(), 0, 0, 0, 0, 0, Optional.empty());
+
     private static final String LAST_PART = "lastPart";
 
     /** A bit for each part, the lowest for the first. */
@@ -80,24 +81,35 @@ public final class VolumeVerifier {
         this.clock = clock;
     }
 
-    /** Reads the next thirtieth of all volume data; empty if there is none. */
+    /** Reads the next thirtieth of all volume data; empty if there is none, and none is missing. */
     public Optional<Result> sample(CheckProgress progress) {
-        return repository.nested().map(volumes -> {
-            Map<String, Long> last = lastNumbers();
-            int part = Math.floorMod(last.getOrDefault(LAST_PART, 0L), SAMPLE_PARTS) + 1;
-            return verify(volumes, PackSelection.part(part, SAMPLE_PARTS), part, last, progress);
-        });
+        Optional<Problem> missing = missing();
+        if (missing.isEmpty() && repository.nested().isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Long> last = lastNumbers();
+        int part = Math.floorMod(last.getOrDefault(LAST_PART, 0L), SAMPLE_PARTS) + 1;
+        return Optional.of(verify(missing, PackSelection.part(part, SAMPLE_PARTS), part, last, progress));
     }
 
-    /** Reads all volume data that a restore from the backup would use; empty if there is none. */
+    /** Reads all volume data that a restore from the backup would use; empty if there is none, and none is missing. */
     public Optional<Result> all(CheckProgress progress) {
         Collection<VolumeBackup> wanted = store.catalog(Optional.of(backup.cluster()))
                 .find(new AsOf.OfBackup(backup))
                 .values();
-        return repository.nested().filter(_ -> !wanted.isEmpty()).map(volumes -> {
-            Map<String, Long> last = lastNumbers();
-            return verify(volumes, packs(volumes, wanted), last.getOrDefault(LAST_PART, 0L), last, progress);
-        });
+        Optional<Problem> missing = missing();
+        if (missing.isEmpty() && wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Long> last = lastNumbers();
+        PackSelection packs =
+                repository.nested().map(volumes -> packs(volumes, wanted)).orElseGet(PackSelection::none);
+        return Optional.of(verify(missing, packs, last.getOrDefault(LAST_PART, 0L), last, progress));
+    }
+
+    private Optional<Problem> missing() {
+        return MissingVolumes.find(repository, new Backups(repository).list(Optional.of(backup.cluster())))
+                .problem(repository.location());
     }
 
     private static PackSelection packs(Repository volumes, Collection<VolumeBackup> wanted) {
@@ -122,16 +134,26 @@ public final class VolumeVerifier {
     }
 
     private Result verify(
-            Repository volumes, PackSelection packs, long lastPart, Map<String, Long> last, CheckProgress progress) {
+            Optional<Problem> missing,
+            PackSelection packs,
+            long lastPart,
+            Map<String, Long> last,
+            CheckProgress progress) {
         Instant begun = clock.instant();
         long suspect = last.getOrDefault(DAMAGED_PARTS, 0L);
-        CheckReport report = volumes.check(pack -> packs.includes(pack) || (suspect & partBit(pack)) != 0, progress);
+        Optional<Repository> nested = repository.nested();
+        CheckReport report = nested.map(volumes ->
+                        volumes.check(pack -> packs.includes(pack) || (suspect & partBit(pack)) != 0, progress))
+                .orElse(NOTHING_READ);
         VolumeCatalog catalog = store.catalog(Optional.empty());
         List<VolumeBackup> affected = report.affected().stream()
                 .flatMap(snapshot -> catalog.byId(snapshot.id()).stream())
                 .toList();
-        Optional<Problem> damage = report.isIntact() ? Optional.empty() : Optional.of(damage(volumes, affected));
+        Optional<Problem> damage = nested.filter(_ -> !report.isIntact())
+                .map(volumes -> damage(volumes, affected))
+                .or(() -> missing);
         var warnings = new ArrayList<>(repository.nestedProblems());
+        missing.filter(_ -> !report.isIntact()).ifPresent(warnings::add);
         report.lockProblem().ifPresent(warnings::add);
         long damagedParts = report.findings().stream()
                 .mapToLong(finding -> finding instanceof CheckFinding.DamagedPack pack ? partBit(pack.pack()) : 0)
@@ -163,11 +185,13 @@ public final class VolumeVerifier {
                 .distinct()
                 .sorted()
                 .toList();
-        String some = names.stream()
-                .limit(MAX_NAMED_VOLUMES)
-                .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED_VOLUMES ? ", …" : ""));
+
         return new Problem(
-                ExitCode.CORRUPT, MaintenanceMessage.VOLUME_DATA_DAMAGED, volumes.location(), names.size(), some);
+                ExitCode.CORRUPT,
+                MaintenanceMessage.VOLUME_DATA_DAMAGED,
+                volumes.location(),
+                names.size(),
+                MissingVolumes.some(names));
     }
 
     /** If the last record is damaged, so may be any part. */

@@ -4,6 +4,8 @@ import static dev.jangada.cli.backup.BackupFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.Main;
 import dev.jangada.cli.SmallCluster;
@@ -12,18 +14,23 @@ import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.maintenance.VolumeVerifier;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -309,6 +316,8 @@ class VolumeDataCommandsTest {
         fixture.must("backup", "forget", wiki.get(1), "--force", "--yes");
         assertThat(listed(WIKI)).isEmpty();
         assertThat(listed(UPLOADS)).hasSize(3);
+        fixture.must("repository", "check");
+        fixture.must("backup", "verify", ids.get(1), "--volumes");
     }
 
     @Test
@@ -341,6 +350,122 @@ class VolumeDataCommandsTest {
                         .path("volumes"))
                 .hasSize(2);
         second.must("backup", "verify", "--volumes");
+    }
+
+    private CliResult copyTo(BackupFixture second, String... backups) {
+        return fixture.run(Stream.concat(
+                        Stream.of(
+                                "backup",
+                                "copy",
+                                "--to",
+                                second.url(),
+                                "--to-password-file",
+                                second.folder().resolve("passphrase").toString()),
+                        Stream.of(backups))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void aDamagedBackupOrVolumeBackupDoesNotStopTheCopyOfTheOthers(@TempDir Path other) throws IOException {
+        BackupFixture second = BackupFixture.onDirectory(other, other.resolve("no-kubeconfig"));
+        second.init();
+        try (Repository repository = new StoredVolumes(fixture).open()) {
+            byte[] manifest = repository
+                    .tree(repository
+                            .snapshots()
+                            .all()
+                            .values()
+                            .iterator()
+                            .next()
+                            .tree())
+                    .read("manifest.json")
+                    .readAllBytes();
+            damage(repository, Id.of(manifest), Path.of(fixture.url()));
+            damage(
+                    repository.nested().orElseThrow(),
+                    Id.of(StoredVolumes.motd(WIKI, OLDEST).getBytes(StandardCharsets.UTF_8)),
+                    Path.of(fixture.url(), "volumes"));
+        }
+
+        CliResult copy = copyTo(second);
+
+        assertThat(copy.code()).as(copy.err()).isEqualTo(4);
+        assertThat(copy.err())
+                .containsIgnoringWhitespaces("Backup " + ids.get(0) + " is damaged", "of " + WIKI + " is damaged");
+        assertThat(json(second.must("backup", "list", "-o", "json")).path("backups"))
+                .hasSize(2);
+        assertThat(json(second.must("volumes", "list", UPLOADS, "-o", "json")).path("volumes"))
+                .hasSize(3);
+        second.must("repository", "check", "--read-data");
+    }
+
+    private static void damage(Repository repository, Id blob, Path directory) throws IOException {
+        var place = repository.reloadIndex().find(Blob.data(blob)).getFirst();
+        String id = place.pack().toString();
+        Path pack = directory.resolve("data").resolve(id.substring(0, 2)).resolve(id);
+        byte[] bytes = Files.readAllBytes(pack);
+        bytes[(int) place.packed().offset()] ^= 1;
+        Files.delete(pack);
+        Files.write(pack, bytes);
+    }
+
+    @Test
+    void theCopyOfOneBackupHasTheEarlierDataThatItRestores(@TempDir Path other) throws IOException {
+        BackupFixture second = BackupFixture.onDirectory(other, other.resolve("no-kubeconfig"));
+        second.init();
+        String id = new StoredVolumes(fixture).backUp(NOW.minus(Duration.ofHours(1)), List.of(), List.of());
+        try (Repository repository = new StoredVolumes(fixture).open()) {
+            repository.forget(List.of(new VolumeStore(repository)
+                    .runs()
+                    .list(Optional.empty())
+                    .getLast()
+                    .id()));
+        }
+
+        assertThat(copyTo(second, id).code()).isZero();
+
+        assertThat(json(second.must("volumes", "list", "--from", "backup:latest", "-o", "json"))
+                        .path("volumes"))
+                .hasSize(3);
+        assertThat(json(second.must("volumes", "list", UPLOADS, "-o", "json")).path("volumes"))
+                .hasSize(1);
+        assertThat(json(second.run("status", "-o", "json").out())
+                        .at("/volumes/gaps/0")
+                        .asText())
+                .isEqualTo(WIKI);
+        second.must("backup", "verify", "--volumes");
+    }
+
+    @Test
+    void missingVolumeBackupsAreDamageUntilTheyAreBack() throws IOException {
+        // Real runs begin at a fraction of a second.
+        new StoredVolumes(fixture).backUp(NOW.minusSeconds(3600).plusNanos(123_456_789), List.of(UPLOADS), List.of());
+        Path volumes = Path.of(fixture.url(), "volumes");
+        String wiki = json(fixture.must("volumes", "list", WIKI, "-o", "json"))
+                .at("/volumes/0/id")
+                .asText();
+        for (Path lost : List.of(volumes.resolve("snapshots").resolve(wiki), volumes)) {
+            Path aside = Files.move(lost, folder.resolve("aside"));
+
+            CliResult checked = fixture.run("repository", "check", "-o", "json");
+            assertThat(checked.code()).isEqualTo(4);
+            assertThat(json(checked.out()).at("/missingVolumes/count").asInt()).isEqualTo(lost.equals(volumes) ? 8 : 1);
+            try (Repository repository = new StoredVolumes(fixture).open()) {
+                Backup backup = new Backups(repository).list(Optional.empty()).getLast();
+                assertThat(new VolumeVerifier(repository, backup, Optional.of("jangada test"), Clock.systemUTC())
+                                .sample(CheckProgress.NONE)
+                                .flatMap(VolumeVerifier.Result::damage))
+                        .isPresent();
+            }
+            assertThat(findings()).contains("volumes-damaged");
+            CliResult verified = fixture.run("backup", "verify", "--volumes");
+            assertThat(verified.code()).isEqualTo(4);
+            assertThat(verified.err()).contains(WIKI, ids.get(0));
+
+            Files.move(aside, lost);
+            fixture.must("backup", "verify", "--volumes");
+            assertThat(findings()).doesNotContain("volumes-damaged");
+        }
     }
 
     @Test
