@@ -39,6 +39,7 @@ import dev.jangada.repository.read.Snapshots;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
+import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +141,11 @@ public final class Repository implements AutoCloseable {
     /** Returns where the repository is, as a user writes it. */
     public String location() {
         return direct.location();
+    }
+
+    /** Returns the clock for the times of what is stored in this repository, and for its age. */
+    public Clock clock() {
+        return options.clock();
     }
 
     /** Returns the repository's config: ID, format version, chunker polynomial. */

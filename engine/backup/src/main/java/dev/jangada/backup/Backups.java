@@ -58,7 +58,7 @@ public final class Backups {
 
     /** Works on an open repository; the caller closes it. */
     public Backups(Repository repository) {
-        this(repository, Clock.systemUTC());
+        this(repository, repository.clock());
     }
 
     /** Works on an open repository with the given clock. */

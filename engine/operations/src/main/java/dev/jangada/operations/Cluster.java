@@ -22,6 +22,7 @@ import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.operations.wal.MemberWal;
 import dev.jangada.settings.Settings;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +119,7 @@ public final class Cluster {
 
     /** This cluster with warnings and questions sent elsewhere. The settings and the repository are shared, and still use the old ones. */
     public Cluster withDialog(Notices notices, UserPrompt prompt) {
-        var other = new UserSetup(user.environment(), user.settings(), notices, prompt);
+        var other = new UserSetup(user.environment(), user.settings(), notices, prompt, user.surroundings());
         return new Cluster(other, version, api, hints, name, etcd, hosts, repository);
     }
 
@@ -144,6 +145,11 @@ public final class Cluster {
     /** The environment and settings file of the user, and how to ask the user. */
     public UserSetup user() {
         return user;
+    }
+
+    /** The clock from which operations take the time. An open repository has the same one. */
+    public Clock clock() {
+        return user.clock();
     }
 
     /** Receives warnings that do not stop the work. */

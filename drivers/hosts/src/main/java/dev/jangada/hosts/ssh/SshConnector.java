@@ -26,6 +26,7 @@ public final class SshConnector implements AutoCloseable {
     private final Optional<Host> bastion;
     private final SshTargets targets;
     private final SshSessions sessions;
+    private final Optional<Function<Host, ConnectedHost>> otherWay;
 
     /**
      * Prepares connections.
@@ -38,6 +39,22 @@ public final class SshConnector implements AutoCloseable {
      */
     public SshConnector(
             SshUser user, SshPrompt prompt, Map<String, String> fingerprints, Optional<Host> bastion, Duration limit) {
+        this(user, prompt, fingerprints, bastion, limit, Optional.empty());
+    }
+
+    /**
+     * Prepares connections that need not use SSH.
+     *
+     * @param otherWay connects to every host in place of SSH, if present
+     */
+    public SshConnector(
+            SshUser user,
+            SshPrompt prompt,
+            Map<String, String> fingerprints,
+            Optional<Host> bastion,
+            Duration limit,
+            Optional<Function<Host, ConnectedHost>> otherWay) {
+        this.otherWay = otherWay;
         this.prompt = new OneAtATime(prompt);
         this.bastion = bastion;
         this.targets = new SshTargets(user, bastion);
@@ -50,6 +67,9 @@ public final class SshConnector implements AutoCloseable {
      * @throws Problem with host and reason: no answer, a wrong or unknown host key, or no key that the host accepts
      */
     public ConnectedHost connect(Host host) {
+        if (otherWay.isPresent()) {
+            return otherWay.get().apply(host);
+        }
         SshTarget target = target(host);
         var command = new SshCommand(
                 SshCommands.of(host, bastion).words(), target.user().equals("root"));

@@ -6,6 +6,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,6 +127,11 @@ public final class ChangeLog {
 
     Catalog catalog() {
         return catalog;
+    }
+
+    /** Returns the clock of the log's repository. */
+    public Clock clock() {
+        return catalog.repository().clock();
     }
 
     /** Returns the snapshots of all kinds that the repository had when the log was opened. */

@@ -8,7 +8,6 @@ import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Chooses the backup from which a moment is read, if the user names none. */
@@ -20,8 +19,9 @@ public final class BaseChoice {
     /** Goes by the verifications that were recorded when the log was opened. */
     public BaseChoice(ChangeLog log) {
         this.log = log;
-        this.evidence =
-                new EvidenceIndex(EvidenceStore.list(log.snapshots(), Optional.empty()), TrustedTime.at(Instant.now()));
+        this.evidence = new EvidenceIndex(
+                EvidenceStore.list(log.snapshots(), Optional.empty()),
+                TrustedTime.at(log.clock().instant()));
     }
 
     /**

@@ -98,6 +98,7 @@ public record HostFinder(UserSetup user, HostOverrides overrides) {
                 new SshQuestions(user, overrides.sudoPassword()),
                 overrides.hostKeys(),
                 hosts.bastion(),
-                limit);
+                limit,
+                user.surroundings().hosts());
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.RetryPolicy;
 import dev.jangada.repository.backend.s3.BucketLookup;
 import dev.jangada.repository.backend.s3.BucketReader;
@@ -123,7 +124,7 @@ public final class RepositoryOpener {
     /** If the passphrase is wrong, it is tried as the first release read it too. */
     private Repository open(RepositoryLocation location, Passphrase passphrase, RepositoryOptions options) {
         try {
-            return Repository.open(location.connect(), passphrase.chars(), options);
+            return Repository.open(connect(location), passphrase.chars(), options);
         } catch (Problem wrong) {
             if (wrong.code().equals(WRONG_PASSPHRASE)) {
                 for (char[] older : passphrase.older()) {
@@ -138,9 +139,13 @@ public final class RepositoryOpener {
         }
     }
 
-    private static Optional<Repository> tried(RepositoryLocation location, char[] secret, RepositoryOptions options) {
+    private Backend connect(RepositoryLocation location) {
+        return user.surroundings().storage().apply(location);
+    }
+
+    private Optional<Repository> tried(RepositoryLocation location, char[] secret, RepositoryOptions options) {
         try {
-            return Optional.of(Repository.open(location.connect(), secret, options));
+            return Optional.of(Repository.open(connect(location), secret, options));
         } catch (Problem stillWrong) {
             return Optional.empty();
         } finally {
@@ -161,7 +166,7 @@ public final class RepositoryOpener {
             throw problem;
         });
         try {
-            Repository.Initialized created = Repository.init(location.connect(), passphrase, options());
+            Repository.Initialized created = Repository.init(connect(location), passphrase, options());
             var _ = remembered(location, created.repository());
             return created;
         } catch (Problem problem) {
@@ -320,7 +325,7 @@ public final class RepositoryOpener {
     }
 
     private RepositoryOptions uncachedOptions() {
-        RepositoryOptions defaults = RepositoryOptions.defaults();
+        RepositoryOptions defaults = user.surroundings().repository();
         return defaults.withIdentity(user.isInPod() ? defaults.identity().disposable() : defaults.identity())
                 .withRetryPolicy(retries())
                 .withLockRegistry(user.folders().state().resolve("jangada").resolve("locks"))
@@ -335,7 +340,7 @@ public final class RepositoryOpener {
     }
 
     private RetryPolicy retries() {
-        return RetryPolicy.DEFAULT.withWaiting(why -> {
+        return user.surroundings().repository().retryPolicy().withWaiting(why -> {
             if (reported.add(String.valueOf(why.getMessage()))) {
                 user.notices().waiting(why);
             }

@@ -2,6 +2,7 @@ package dev.jangada.operations.access;
 
 import dev.jangada.files.UserFolders;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,8 +13,24 @@ import java.util.Optional;
  * @param settings {@code jangada.yaml}
  * @param notices receives warnings
  * @param prompt asks for passphrases
+ * @param surroundings the clock, the storage and the way to hosts
  */
-public record UserSetup(Map<String, String> environment, UserSettings settings, Notices notices, UserPrompt prompt) {
+public record UserSetup(
+        Map<String, String> environment,
+        UserSettings settings,
+        Notices notices,
+        UserPrompt prompt,
+        Surroundings surroundings) {
+
+    /** A user of this machine, with its real surroundings. */
+    public UserSetup(Map<String, String> environment, UserSettings settings, Notices notices, UserPrompt prompt) {
+        this(environment, settings, notices, prompt, Surroundings.REAL);
+    }
+
+    /** The clock from which all operations take the time. */
+    public Clock clock() {
+        return surroundings.clock();
+    }
 
     /** The folders for configuration, state and caches. */
     public UserFolders folders() {

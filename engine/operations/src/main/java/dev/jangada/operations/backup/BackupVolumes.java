@@ -77,7 +77,7 @@ public final class BackupVolumes {
 
     /** @param ssh a connector that has asked its questions already */
     VolumeRun run(Repository repository, Backup backup, Optional<SshConnector> ssh, VolumeListener listener) {
-        Instant started = Instant.now();
+        Instant started = cluster.clock().instant();
         Origin origin = Origin.of(backup, cluster.tool());
         boolean isLimited = backup.holds() == Backup.Holds.PART;
         var store = new VolumeStore(repository);
@@ -94,7 +94,7 @@ public final class BackupVolumes {
             run = new VolumeRun(
                     origin,
                     started,
-                    Instant.now(),
+                    cluster.clock().instant(),
                     isLimited,
                     List.of(),
                     List.of(),

@@ -6,6 +6,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,9 +20,9 @@ public final class ClockCheck {
     private ClockCheck() {}
 
     /** The warning for a new backup; empty if the clocks agree, or the server does not report its time. */
-    static Optional<Problem> against(LiveSource api) {
+    static Optional<Problem> against(LiveSource api, Clock clock) {
         try {
-            return new RestoreTarget(api).now().flatMap(server -> compare(Instant.now(), server.time()));
+            return new RestoreTarget(api).now().flatMap(server -> compare(clock.instant(), server.time()));
         } catch (Problem reportedByTheBackup) {
             return Optional.empty();
         }

@@ -17,7 +17,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.store.VolumeRun;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +124,7 @@ public final class CreateBackup implements AutoCloseable {
                 LiveSource live =
                         cluster.api().openAny(hosts.map(BackupHosts::all).orElse(List.of()));
                 api = Optional.of(live);
-                ClockCheck.against(live).ifPresent(warnings::add);
+                ClockCheck.against(live, cluster.clock()).ifPresent(warnings::add);
                 live.replacedServer()
                         .ifPresent(down -> warnings.add(new Problem(
                                 ExitCode.DONE,
@@ -200,7 +199,7 @@ public final class CreateBackup implements AutoCloseable {
                         .toList(),
                 cluster.tool(),
                 cluster.workFolder(),
-                Clock.systemUTC(),
+                cluster.clock(),
                 BackupRequest.DEFAULT_PARALLELISM,
                 listener);
         return ProveChanges.after(

@@ -17,7 +17,7 @@ final class ProveChanges {
 
     /** Returns the backup unchanged. */
     static CreatedBackup after(CreatedBackup created, Cluster cluster, Repository repository) {
-        Instant begun = Instant.now();
+        Instant begun = cluster.clock().instant();
         try {
             created.manifest()
                     .etcd()
@@ -25,7 +25,10 @@ final class ProveChanges {
                     .ifPresent(proof -> {
                         proof.damage().ifPresent(cluster.notices()::warn);
                         new EvidenceStore(repository)
-                                .add(proof.evidence(begun, Duration.between(begun, Instant.now()), cluster.tool()))
+                                .add(proof.evidence(
+                                        begun,
+                                        Duration.between(begun, cluster.clock().instant()),
+                                        cluster.tool()))
                                 .lockLeftBehind()
                                 .ifPresent(cluster.notices()::warn);
                     });

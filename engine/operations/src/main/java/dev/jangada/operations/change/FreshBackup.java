@@ -13,9 +13,7 @@ import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +43,8 @@ final class FreshBackup {
         } catch (Problem noRepository) {
             throw new Problem(noRepository, ExitCode.REFUSED, ChangeMessage.NO_REPOSITORY, noRepository);
         }
-        if (newest.isPresent() && newest.get().time().isAfter(Instant.now().minus(maxAge))) {
+        if (newest.isPresent()
+                && newest.get().time().isAfter(cluster.clock().instant().minus(maxAge))) {
             listener.backupReady(newest.get(), false);
             return newest.get();
         }
@@ -93,7 +92,7 @@ final class FreshBackup {
         VerifyBackup.Result result;
         try (VerifyBackup verify = VerifyBackup.plan(cluster, _ -> backup);
                 var view = listener.verifyingBackup()) {
-            result = verify.run(true, Clock.systemUTC(), view.listener());
+            result = verify.run(true, cluster.clock(), view.listener());
         }
         result.warning().ifPresent(cluster.notices()::warn);
         if (!result.verification().valid()) {

@@ -27,7 +27,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.settings.HostSettings;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +65,7 @@ final class ClusterPlace implements DrillPlace, AutoCloseable {
                 named.map(name -> List.of(connect(name))).orElseGet(this::controlPlane);
         boolean isBesideEtcd = named.map(this::isNode).orElse(true);
         EtcdState etcd = isBesideEtcd
-                ? etcdState(new CollectStatus(cluster, STATUS_TIMEOUT, Clock.systemUTC()).controlPlaneHealth(nodes()))
+                ? etcdState(new CollectStatus(cluster, STATUS_TIMEOUT, cluster.clock()).controlPlaneHealth(nodes()))
                 : new EtcdState(0, 0, Set.of(), Optional.empty());
         ConnectedHost host = HostChoice.choose(candidates, etcd, request);
         chosen = Optional.of(host);

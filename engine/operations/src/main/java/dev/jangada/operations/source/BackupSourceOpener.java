@@ -17,6 +17,7 @@ import dev.jangada.operations.access.ClusterAccess;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.Origin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +152,7 @@ final class BackupSourceOpener {
         if (namespaces.isEmpty()) {
             return;
         }
-        Instant now = Instant.now();
+        Instant now = backups.repository().clock().instant();
         backups.list(Optional.of(latest.cluster())).reversed().stream()
                 .filter(backup -> backup.complete()
                         && backup.time().isAfter(latest.time())

@@ -57,7 +57,7 @@ public record MomentFinder(BackupFinder finder, UnrecordedChanges unrecorded) {
                 .orElseGet(() -> finder.find(backups, Backups.LATEST, false).cluster());
         Notices notices = finder.user().notices();
         var moments = new Moments(backups, cluster, base, unrecorded, notices::warn);
-        Instant now = Instant.now();
+        Instant now = finder.user().clock().instant();
         Moment moment = switch (at) {
             case PointInTime.Revision(long revision) -> moments.at(revision);
             case PointInTime.Time(Instant time) -> moments.at(time, now);

@@ -7,7 +7,6 @@ import dev.jangada.repair.Detectors;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repository.Repository;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,7 @@ public final class Diagnose implements AutoCloseable {
     /** Only observes the hosts. */
     public Observation observe(HostConnections hosts) {
         return new Observation(
-                new CollectStatus(cluster, CHECK_TIMEOUT, Clock.systemUTC()).controlPlane(hosts),
+                new CollectStatus(cluster, CHECK_TIMEOUT, cluster.clock()).controlPlane(hosts),
                 Observation.Details.of(hosts, backups::last));
     }
 

@@ -26,7 +26,7 @@ record DumpCopy(RunContext run, Dump dump) {
      * @throws Problem if no dump was stored
      */
     Stored store() {
-        Instant started = Instant.now();
+        Instant started = run.clock().instant();
         String file = dump.command().fileName();
         try (VolumeWriter writer = run.writers().write(run.origin(), Optional.empty());
                 DumpStream output = dump.command().start(run.api().live())) {
@@ -42,7 +42,7 @@ record DumpCopy(RunContext run, Dump dump) {
                             Consistency.DUMP,
                             false,
                             started,
-                            Instant.now(),
+                            run.clock().instant(),
                             1,
                             output.bytes()),
                     Optional.empty(),

@@ -12,6 +12,7 @@ import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeWriter;
 import dev.jangada.volumes.store.VolumeWriters;
+import java.time.Clock;
 import java.time.Duration;
 
 /**
@@ -32,6 +33,7 @@ record RunContext(
         Origin origin,
         Transfer transfer,
         Duration timeout,
+        Clock clock,
         VolumeListener listener) {
 
     /** Stores the data of a volume, and reports the progress under its name. */

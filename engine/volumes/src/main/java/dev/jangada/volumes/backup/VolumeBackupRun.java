@@ -81,7 +81,7 @@ public final class VolumeBackupRun {
      */
     public static VolumeRun run(
             VolumeApi api, NodeHosts hosts, VolumeStore store, Request request, VolumeListener listener) {
-        Instant started = Instant.now();
+        Instant started = store.clock().instant();
         VolumeOptions options = request.options();
         Consumer<Problem> warn = problem -> listener.warn(problem.localized());
         var hooks = new BackupHooks(
@@ -113,12 +113,13 @@ public final class VolumeBackupRun {
                     request.origin(),
                     request.transfer(),
                     request.timeout(),
+                    store.clock(),
                     listener));
             backups.storeInTime(plan, started.plus(request.timeout()));
             return new VolumeRun(
                     request.origin(),
                     started,
-                    Instant.now(),
+                    store.clock().instant(),
                     request.isLimited(),
                     List.copyOf(backups.stored.values()),
                     List.copyOf(backups.gaps.values()),
@@ -131,7 +132,7 @@ public final class VolumeBackupRun {
         plan.gaps().forEach(gap -> gaps.put(gap.name(), gap));
         try {
             var _ = Watched.run(() -> storeAll(plan), () -> {
-                if (Instant.now().isAfter(deadline)) {
+                if (run.clock().instant().isAfter(deadline)) {
                     throw new Problem(ExitCode.FAILED, VolumeBackupMessage.RUN_TIMED_OUT);
                 }
             });

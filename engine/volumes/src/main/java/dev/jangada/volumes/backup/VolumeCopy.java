@@ -107,7 +107,7 @@ final class VolumeCopy {
         }
         try (BackupHooks.Running hooks = beginHooks(users);
                 var clone = new SnapshotClone(run, claim)) {
-            var start = new Start(Instant.now(), users, VolumeMethod.SNAPSHOT, hooks.withHooks());
+            var start = new Start(run.clock().instant(), users, VolumeMethod.SNAPSHOT, hooks.withHooks());
             Mount mount;
             try {
                 try (hooks) {
@@ -117,7 +117,10 @@ final class VolumeCopy {
                 mount = clone.mount(users);
                 run.snapshotTimeouts().succeeded(volume);
             } catch (Problem problem) {
-                run.snapshotTimeouts().failed(volume, Duration.between(start.time(), Instant.now()));
+                run.snapshotTimeouts()
+                        .failed(
+                                volume,
+                                Duration.between(start.time(), run.clock().instant()));
                 if (VOLUME_LOST.contains(problem.message()) || needsSnapshot) {
                     throw problem;
                 }
@@ -153,7 +156,7 @@ final class VolumeCopy {
             Start start;
             CapturedTree tree;
             try (BackupHooks.Running hooks = beginHooks(users)) {
-                start = new Start(Instant.now(), users, VolumeMethod.FILES, hooks.withHooks());
+                start = new Start(run.clock().instant(), users, VolumeMethod.FILES, hooks.withHooks());
                 tree = read(writer, mount, () -> {
                     requireClaim();
                     mount.check().run();
@@ -244,7 +247,7 @@ final class VolumeCopy {
                         consistency,
                         start.withHooks(),
                         start.time(),
-                        Instant.now(),
+                        run.clock().instant(),
                         tree.files(),
                         tree.bytes()),
                 Optional.of(planned.claim()),

@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -81,6 +82,11 @@ public final class VolumeStore {
             created = outer.createNested();
         }
         return created;
+    }
+
+    /** The clock for the times of volume backups and runs. */
+    public Clock clock() {
+        return outer.clock();
     }
 
     /** The records of whole runs. */
