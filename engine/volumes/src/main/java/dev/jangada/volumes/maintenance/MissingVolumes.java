@@ -5,27 +5,24 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
-import dev.jangada.volumes.store.VolumeBackup;
-import dev.jangada.volumes.store.VolumeRun;
+import dev.jangada.volumes.store.AsOf;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The volume backups that the run of a backup has stored, and that no longer exist. This is damage: the record of a run is in the outer
- * repository, retention keeps volume backups as long as their backup, and {@link VolumeForgetter} takes those that it removes out of the
- * record.
+ * The volume backups that a restore should use according to the run records, and that no longer exist. This is damage: the records are in
+ * the outer repository, retention keeps what backups and moments need, and {@link VolumeForgetter} takes what a user removes out of the record.
  *
  * @param count how many volume backups are missing
  * @param names their volumes, as far as the records can be read
- * @param backups the IDs of the backups that they belong to
+ * @param backups the IDs of the backups that need them; for recorded moments, the backup that they begin with
  */
 public record MissingVolumes(long count, List<String> names, List<Id> backups) {
 
@@ -38,59 +35,42 @@ public record MissingVolumes(long count, List<String> names, List<Id> backups) {
      */
     public static MissingVolumes find(Repository repository, Collection<Backup> backups) {
         var store = new VolumeStore(repository);
-        // The records are listed first, because a run in progress stores its record last.
-        List<VolumeRuns.Entry> runs = current(store.runs().list(Optional.empty()));
-        Map<Optional<Id>, List<VolumeBackup>> existing = runs.isEmpty()
-                ? Map.of()
-                : store.catalog(Optional.empty()).all().stream()
-                        .filter(volume -> !volume.isUndoCopy())
-                        .collect(Collectors.groupingBy(volume -> volume.origin().backup()));
-        long count = 0;
-        var names = new TreeSet<String>();
-        var affected = new LinkedHashSet<Id>();
-        for (VolumeRuns.Entry run : runs) {
-            List<Id> owners = backups.stream()
-                    .filter(run.origin()::belongsTo)
-                    .map(Backup::id)
-                    .toList();
-            if (owners.isEmpty() || run.volumes() == 0) {
-                continue;
-            }
-            List<VolumeBackup> found = existing.getOrDefault(run.origin().backup(), List.of());
-            long missing;
-            try {
-                List<String> lost = store.runs().read(run).stored().stream()
-                        .filter(stored -> found.stream().noneMatch(volume -> isSame(stored, volume)))
-                        .map(stored -> stored.summary().name().toString())
-                        .toList();
-                names.addAll(lost);
-                missing = lost.size();
-            } catch (Problem unreadable) {
-                // The snapshot document of the record still says how many there were.
-                missing = run.volumes() - found.size();
-            }
-            if (missing > 0) {
-                count += missing;
-                affected.addAll(owners);
-            }
-        }
-        return new MissingVolumes(count, List.copyOf(names), List.copyOf(affected));
+        var losses = new LinkedHashMap<Id, List<VolumeHistory.Loss>>();
+        backups.stream().collect(Collectors.groupingBy(Backup::cluster)).forEach((cluster, named) -> {
+            List<VolumeRuns.Entry> runs = store.runs().list(Optional.of(cluster));
+            var history = new VolumeHistory(
+                    store,
+                    runs,
+                    runs.isEmpty()
+                            ? List.of()
+                            : store.catalog(Optional.of(cluster)).all());
+            named.forEach(backup ->
+                    losses.put(backup.id(), history.losses(new AsOf.OfBackup(backup), new AsOf.OfBackup(backup))));
+        });
+        return of(losses);
     }
 
-    /** A second repository gets a rewritten record in addition to the one that it replaces, which names more volumes. */
-    private static List<VolumeRuns.Entry> current(List<VolumeRuns.Entry> runs) {
-        var current = new LinkedHashMap<List<Object>, VolumeRuns.Entry>();
-        runs.forEach(run -> current.merge(
-                List.of(run.origin(), run.time()),
-                run,
-                (one, other) -> one.volumes() <= other.volumes() ? one : other));
-        return List.copyOf(current.values());
+    /** Adds up the losses of backups, by their IDs. A volume backup that several of them need counts once. */
+    public static MissingVolumes of(Map<Id, List<VolumeHistory.Loss>> losses) {
+        List<VolumeHistory.Loss> all =
+                losses.values().stream().flatMap(List::stream).distinct().toList();
+        return new MissingVolumes(
+                all.size(),
+                all.stream()
+                        .flatMap(loss -> loss.name().stream())
+                        .map(VolumeName::toString)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                losses.entrySet().stream()
+                        .filter(entry -> !entry.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .toList());
     }
 
-    /** Whether an entry of a record describes a volume backup of the same origin. A copy has another snapshot ID. */
-    static boolean isSame(VolumeRun.Stored stored, VolumeBackup volume) {
-        return stored.summary().name().equals(volume.name())
-                && stored.summary().started().equals(volume.time());
+    /** Whether nothing is missing. */
+    public boolean isEmpty() {
+        return count == 0;
     }
 
     /** What is missing, and what to do; empty if nothing is. */
@@ -108,7 +88,7 @@ public record MissingVolumes(long count, List<String> names, List<Id> backups) {
     }
 
     /** The beginning of a list, for a message. */
-    static String some(List<String> names) {
+    public static String some(List<String> names) {
         return names.stream()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));

@@ -192,7 +192,9 @@ public final class VolumeForgetter {
             }
             read(entry).ifPresent(run -> {
                 List<VolumeRun.Stored> left = run.stored().stream()
-                        .filter(stored -> removed.stream().noneMatch(volume -> MissingVolumes.isSame(stored, volume)))
+                        .filter(stored -> removed.stream()
+                                .noneMatch(volume -> VolumeHistory.key(stored.summary())
+                                        .equals(VolumeHistory.key(volume.summary()))))
                         .toList();
                 if (left.size() < run.stored().size()) {
                     store.runs()
