@@ -14,6 +14,14 @@ public enum Topic {
     DRILLS("drills", NotifyMessage.DRILLS_NEED_ATTENTION, NotifyMessage.DRILLS_RUN),
     CERTIFICATES("certificates", NotifyMessage.CERTIFICATES_EXPIRE, NotifyMessage.CERTIFICATES_VALID),
     RECORDER("recorder", NotifyMessage.RECORDER_BEHIND, NotifyMessage.RECORDER_UP_TO_DATE),
+    /** The API server, the nodes, etcd or a host need attention. */
+    CLUSTER("cluster", NotifyMessage.CLUSTER_NEEDS_ATTENTION, NotifyMessage.CLUSTER_HEALTHY),
+    /** The repository cannot be read, a clock is wrong, or the backups are of another cluster. */
+    BACKUPS("backups", NotifyMessage.BACKUPS_NEED_ATTENTION, NotifyMessage.BACKUPS_WORK),
+    /** New backups lack data, so the last backup that has it is held. */
+    HOLDS("holds", NotifyMessage.DATA_HELD, NotifyMessage.NOTHING_HELD),
+    /** The last copy to a second repository failed. */
+    COPY("copy", NotifyMessage.COPY_FAILED, NotifyMessage.COPY_SUCCEEDED),
     /** A gap in the recorded changes, which is an event and is never resolved. */
     GAP("gap", NotifyMessage.GAP, NotifyMessage.GAP),
     /** A mass deletion, which is an event and is never resolved. */

@@ -12,22 +12,22 @@ final class CertificateAdvice {
     private CertificateAdvice() {}
 
     /** The advice; empty for a certificate that neither kubeadm, kubelet nor Kubespray has issued. */
-    static Optional<StatusMessage> of(HostCertificate certificate) {
+    static Optional<FindingType> of(HostCertificate certificate) {
         String file = certificate.file();
         if (certificate.purpose() == HostCertificate.Purpose.CA) {
-            return Optional.of(StatusMessage.RENEW_CA);
+            return Optional.of(FindingType.RENEW_CA);
         }
         if (file.endsWith("/kubelet-client-current.pem") || file.endsWith("/kubelet.conf")) {
-            return Optional.of(StatusMessage.RENEW_KUBELET_CLIENT);
+            return Optional.of(FindingType.RENEW_KUBELET_CLIENT);
         }
         if (file.endsWith("/kubelet-server-current.pem")) {
-            return Optional.of(StatusMessage.RENEW_KUBELET_SERVER);
+            return Optional.of(FindingType.RENEW_KUBELET_SERVER);
         }
         if (file.matches(OF_KUBEADM)) {
-            return Optional.of(StatusMessage.RENEW_KUBEADM);
+            return Optional.of(FindingType.RENEW_KUBEADM);
         }
         return file.matches(".*/(member|admin|node)-[^/]+\\.pem")
-                ? Optional.of(StatusMessage.RENEW_KUBESPRAY_ETCD)
+                ? Optional.of(FindingType.RENEW_KUBESPRAY_ETCD)
                 : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.schedule.Headroom;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.HostConnections;
@@ -45,6 +46,11 @@ public record ClusterStatus(
     /** The same status with other findings. */
     public ClusterStatus withFindings(List<StatusFinding> others) {
         return new ClusterStatus(cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, others);
+    }
+
+    /** What protects the cluster, by the same findings. */
+    public Protection protection() {
+        return Protection.UNKNOWN;
     }
 
     /** The overall status. */

@@ -1,7 +1,5 @@
 package dev.jangada.backup.status;
 
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.HostService;
@@ -30,7 +28,7 @@ final class ControlPlaneFindings {
     static List<StatusFinding> of(Host host, HostFacts facts) {
         var found = new ControlPlaneFindings(host, facts);
         if (isReset(host, facts)) {
-            found.add(Severity.DEGRADED, StatusMessage.HOST_RESET);
+            found.add(FindingType.HOST_RESET);
         } else {
             found.manifests();
             facts.etcd().forEach(found::settings);
@@ -53,47 +51,47 @@ final class ControlPlaneFindings {
     }
 
     /** Adds a finding whose first argument is the name of the host. */
-    private void add(Severity severity, StatusMessage message, Object... others) {
+    private void add(FindingType type, Object... others) {
+        findings.add(finding(type, others));
+    }
+
+    private StatusFinding finding(FindingType type, Object... others) {
         Object[] arguments =
                 Stream.concat(Stream.of(host.name()), Stream.of(others)).toArray();
-        findings.add(StatusFinding.of(severity, Area.HOSTS, message, arguments).on(host.name()));
+        return StatusFinding.of(type, arguments).on(host.name());
     }
 
     private void manifests() {
         facts.staticPods()
                 .duplicates()
                 .forEach(pod -> add(
-                        Severity.DEGRADED,
-                        StatusMessage.MANIFEST_DUPLICATE,
+                        FindingType.MANIFEST_DUPLICATE,
                         pod.name(),
                         String.join(", ", pod.manifests()),
                         pod.manifest()));
         facts.staticPods()
                 .invalidManifests()
-                .forEach(file -> add(
-                        file.matches(".*\\.(ya?ml|json)") ? Severity.DEGRADED : Severity.NOTE,
-                        StatusMessage.MANIFEST_INVALID,
-                        file));
+                .forEach(file -> findings.add(
+                        finding(FindingType.MANIFEST_INVALID, file).noteIf(!file.matches(".*\\.(ya?ml|json)"))));
         List<String> missing = StaticPod.CONTROL_PLANE.stream()
                 .filter(name -> !name.equals(StaticPod.ETCD))
                 .filter(name -> facts.staticPods().pod(name).isEmpty())
                 .toList();
         // With none of the three, the control plane may be installed in another way.
         if (host.roles().contains(HostRole.CONTROL_PLANE) && !missing.isEmpty() && missing.size() < 3) {
-            add(Severity.DEGRADED, StatusMessage.MANIFEST_MISSING, String.join(", ", missing));
+            add(FindingType.MANIFEST_MISSING, String.join(", ", missing));
         }
     }
 
     private void settings(EtcdInstallation etcd) {
         List<String> missing = facts.missingAddresses(etcd);
         if (!missing.isEmpty()) {
-            add(Severity.DEGRADED, StatusMessage.ETCD_ADDRESS_MISSING, String.join(", ", missing), etcd.startedBy());
+            add(FindingType.ETCD_ADDRESS_MISSING, String.join(", ", missing), etcd.startedBy());
         }
         facts.process(etcd)
                 .filter(process -> !process.differences().isEmpty())
                 .ifPresent(process -> add(
-                        Severity.DEGRADED,
-                        StatusMessage.ETCD_SETTINGS_DIFFER,
+                        FindingType.ETCD_SETTINGS_DIFFER,
                         etcd.startedBy(),
                         process.differences().stream()
                                 .map(one ->
@@ -106,12 +104,11 @@ final class ControlPlaneFindings {
                 .flatMap(Optional::stream)
                 .filter(HostService::isDown)
                 .forEach(service -> add(
-                        Severity.DEGRADED,
                         service.lastError().isPresent()
-                                ? StatusMessage.HOST_SERVICE_FAILS
+                                ? FindingType.HOST_SERVICE_FAILS
                                 : service.name().equals("etcd")
-                                        ? StatusMessage.HOST_SERVICE_ETCD
-                                        : StatusMessage.HOST_SERVICE,
+                                        ? FindingType.HOST_SERVICE_ETCD
+                                        : FindingType.HOST_SERVICE,
                         service.name(),
                         service.state() + ", " + service.detail(),
                         service.lastError().orElse("")));
@@ -119,10 +116,8 @@ final class ControlPlaneFindings {
                 .filter(service -> !service.isEnabled())
                 // The kubelet's unit usually starts the container runtime.
                 .filter(service -> !service.isRunning() || service.name().equals("kubelet"))
-                .forEach(service -> add(
-                        service.isRunning() ? Severity.NOTE : Severity.DEGRADED,
-                        StatusMessage.HOST_SERVICE_DISABLED,
-                        service.name()));
+                .forEach(service -> findings.add(finding(FindingType.HOST_SERVICE_DISABLED, service.name())
+                        .noteIf(service.isRunning())));
     }
 
     private void pod(StaticPod pod) {
@@ -134,17 +129,14 @@ final class ControlPlaneFindings {
         }
         if (pod.isDown() && pod.lastError().isPresent()) {
             add(
-                    Severity.DEGRADED,
-                    StatusMessage.POD_EXITED,
+                    FindingType.POD_EXITED,
                     pod.name(),
                     pod.restarts(),
                     pod.lastError().get());
         } else if (pod.isDown()) {
-            add(Severity.DEGRADED, StatusMessage.POD_NOT_RUNNING, pod.name());
+            add(FindingType.POD_NOT_RUNNING, pod.name());
         } else {
-            pod.lastError()
-                    .ifPresent(
-                            line -> add(Severity.NOTE, StatusMessage.POD_RESTARTED, pod.name(), pod.restarts(), line));
+            pod.lastError().ifPresent(line -> add(FindingType.POD_RESTARTED, pod.name(), pod.restarts(), line));
         }
     }
 }

@@ -1,8 +1,6 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.repository.format.Id;
@@ -21,13 +19,12 @@ final class DrillFindings {
 
     static List<StatusFinding> of(DrillStatus drills, Instant now, NextCommand next) {
         var findings = new ArrayList<StatusFinding>();
-        drills.failed().ifPresent(one -> findings.add(about(one, Severity.DEGRADED, StatusMessage.DRILL_FAILED, next)));
-        drills.olderFailed()
-                .ifPresent(one -> findings.add(about(one, Severity.NOTE, StatusMessage.OLDER_DRILL_FAILED, next)));
+        drills.failed().ifPresent(one -> findings.add(about(one, FindingType.DRILL_FAILED, next)));
+        drills.olderFailed().ifPresent(one -> findings.add(about(one, FindingType.OLDER_DRILL_FAILED, next)));
         drills.notRun()
                 .filter(one ->
                         drills.maxAge().isPresent() || one.drill().begun().isAfter(now.minus(UNSCHEDULED_MAX_AGE)))
-                .ifPresent(one -> findings.add(about(one, Severity.NOTE, StatusMessage.DRILL_NOT_RUN, next)));
+                .ifPresent(one -> findings.add(about(one, FindingType.DRILL_NOT_RUN, next)));
         String drill = next.line("jangada", "backup", "drill");
         drills.maxAge()
                 .ifPresent(limit -> drills.lastPassed()
@@ -38,25 +35,19 @@ final class DrillFindings {
                                     if (since.isBefore(now.minus(limit))
                                             && drills.failed().isEmpty()) {
                                         findings.add(StatusFinding.of(
-                                                Severity.DEGRADED,
-                                                Area.BACKUPS,
-                                                StatusMessage.DRILL_TOO_OLD,
+                                                FindingType.DRILL_TOO_OLD,
                                                 Duration.between(since, now).toDays(),
                                                 drill));
                                     }
                                 },
-                                () -> findings.add(
-                                        StatusFinding.of(Severity.NOTE, Area.BACKUPS, StatusMessage.NO_DRILL, drill))));
+                                () -> findings.add(StatusFinding.of(FindingType.NO_DRILL, drill))));
         return findings;
     }
 
-    private static StatusFinding about(
-            DrillStatus.Outcome outcome, Severity severity, StatusMessage message, NextCommand next) {
+    private static StatusFinding about(DrillStatus.Outcome outcome, FindingType type, NextCommand next) {
         EvidenceEntry drill = outcome.drill();
         return StatusFinding.of(
-                        severity,
-                        Area.BACKUPS,
-                        message,
+                        type,
                         Id.parse(drill.about().id()).brief(),
                         PrintedTime.of(drill.about().time()),
                         outcome.reason().localized(),

@@ -1,7 +1,6 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.status.EtcdStatus.EtcdMember;
-import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.etcd.client.Endpoint;
@@ -57,8 +56,7 @@ final class EtcdFindings {
         }
         etcd.notStarted()
                 .forEach(member -> findings.add(
-                        Severity.DEGRADED,
-                        StatusMessage.ETCD_MEMBER_NOT_STARTED,
+                        FindingType.ETCD_MEMBER_NOT_STARTED,
                         member.hexId(),
                         member.learner() ? 1 : 0,
                         String.join(", ", member.peerUrls()),
@@ -69,17 +67,17 @@ final class EtcdFindings {
         return findings.findings;
     }
 
-    private void add(Severity severity, StatusMessage message, Object... arguments) {
-        findings.add(StatusFinding.of(severity, Area.ETCD, message, arguments));
+    private void add(FindingType type, Object... arguments) {
+        findings.add(StatusFinding.of(type, arguments));
     }
 
     /** The findings about the separate etcd for events, which holds nothing of value but which the API server needs. */
     static List<StatusFinding> ofEvents(EtcdStatus etcd) {
         return of(etcd, List.of()).stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
-                .map(finding -> finding.sentence().code().equals(StatusMessage.ETCD_DOWN.code())
-                        ? StatusFinding.of(Severity.DOWN, Area.ETCD, StatusMessage.EVENTS_ETCD_DOWN)
-                        : StatusFinding.of(Severity.DEGRADED, Area.ETCD, StatusMessage.EVENTS_ETCD, finding.sentence()))
+                .map(finding -> finding.code().equals(FindingType.ETCD_DOWN.code())
+                        ? StatusFinding.of(FindingType.EVENTS_ETCD_DOWN)
+                        : StatusFinding.of(FindingType.EVENTS_ETCD, finding.sentence()))
                 .toList();
     }
 
@@ -88,11 +86,11 @@ final class EtcdFindings {
         List<EtcdMember> serving =
                 etcd.outsiders().stream().filter(EtcdMember::healthy).toList();
         if (!serving.isEmpty()) {
-            add(Severity.DOWN, StatusMessage.ETCD_TWO_CLUSTERS, withRevisions(serving), withRevisions(etcd.members()));
+            add(FindingType.ETCD_TWO_CLUSTERS, withRevisions(serving), withRevisions(etcd.members()));
         }
         etcd.outsiders().stream()
                 .filter(member -> !member.healthy())
-                .forEach(member -> add(Severity.DEGRADED, StatusMessage.ETCD_OUTSIDER, member.endpoint()));
+                .forEach(member -> add(FindingType.ETCD_OUTSIDER, member.endpoint()));
     }
 
     private static String withRevisions(List<EtcdMember> members) {
@@ -110,16 +108,15 @@ final class EtcdFindings {
                     .filter(member -> member.isUnknown() || member.status().isPresent())
                     .flatMap(member -> member.problem().stream())
                     .findFirst()
-                    .ifPresent(why -> add(Severity.DEGRADED, StatusMessage.ETCD_UNKNOWN, why));
+                    .ifPresent(why -> add(FindingType.ETCD_UNKNOWN, why));
             return;
         }
         List<EtcdMember> silent =
                 etcd.members().stream().filter(member -> !member.healthy()).toList();
         if (silent.size() < etcd.members().size()) {
-            silent.forEach(member ->
-                    member.problem().ifPresent(why -> add(Severity.DEGRADED, StatusMessage.ETCD_MEMBER_DOWN, why)));
+            silent.forEach(member -> member.problem().ifPresent(why -> add(FindingType.ETCD_MEMBER_DOWN, why)));
             if (!silent.isEmpty() && etcd.mayFail() == 0) {
-                add(Severity.NOTE, StatusMessage.ETCD_NO_SPARE_MEMBER);
+                add(FindingType.ETCD_NO_SPARE_MEMBER);
             }
             return;
         }
@@ -128,9 +125,9 @@ final class EtcdFindings {
             silent.stream()
                     .flatMap(member -> member.problem().stream())
                     .findFirst()
-                    .ifPresent(why -> add(Severity.DOWN, StatusMessage.ETCD_DOWN, why));
+                    .ifPresent(why -> add(FindingType.ETCD_DOWN, why));
         } else {
-            add(Severity.DOWN, StatusMessage.ETCD_MAJORITY_LOST, etcd.voters(), answering, names(false));
+            add(FindingType.ETCD_MAJORITY_LOST, etcd.voters(), answering, names(false));
         }
     }
 
@@ -145,17 +142,16 @@ final class EtcdFindings {
 
     private void member(EtcdMember member, MemberStatus status) {
         if (status.leader() == 0 && etcd.running() > 0) {
-            add(Severity.DEGRADED, StatusMessage.ETCD_NO_LEADER, status.endpoint());
+            add(FindingType.ETCD_NO_LEADER, status.endpoint());
         }
         long lag = etcd.lag(status);
         if (lag > MOST_LAG) {
-            add(Severity.DEGRADED, StatusMessage.ETCD_LAG, member.label(), lag);
+            add(FindingType.ETCD_LAG, member.label(), lag);
         }
         long unused = status.dbSize() - status.dbSizeInUse();
         if (status.dbSize() >= WORTH_DEFRAGMENTING && 100 * unused > FRAGMENTED_PERCENT * status.dbSize()) {
             add(
-                    Severity.NOTE,
-                    StatusMessage.ETCD_FRAGMENTED,
+                    FindingType.ETCD_FRAGMENTED,
                     member.label(),
                     status.dbSize() >> 20,
                     unused >> 20,
@@ -167,16 +163,10 @@ final class EtcdFindings {
             return;
         }
         if (quota.isPresent()) {
-            add(
-                    Severity.DEGRADED,
-                    StatusMessage.ETCD_NEAR_QUOTA,
-                    member.label(),
-                    percent,
-                    command(DEFRAG, etcdctlCompact()));
+            add(FindingType.ETCD_NEAR_QUOTA, member.label(), percent, command(DEFRAG, etcdctlCompact()));
         } else {
             add(
-                    Severity.NOTE,
-                    StatusMessage.ETCD_NEAR_USUAL_QUOTA,
+                    FindingType.ETCD_NEAR_USUAL_QUOTA,
                     member.label(),
                     status.dbSize() >> 20,
                     command(DEFRAG, etcdctlCompact()));
@@ -219,13 +209,9 @@ final class EtcdFindings {
             }
             switch (kind) {
                 case NOSPACE ->
-                    add(
-                            Severity.DOWN,
-                            StatusMessage.ETCD_NOSPACE,
-                            names,
-                            command(REPAIR, etcdctlCompact() + "; etcdctl alarm disarm"));
-                case CORRUPT -> add(Severity.DOWN, StatusMessage.ETCD_CORRUPT, names);
-                case UNKNOWN -> add(Severity.DEGRADED, StatusMessage.ETCD_ALARM, names);
+                    add(FindingType.ETCD_NOSPACE, names, command(REPAIR, etcdctlCompact() + "; etcdctl alarm disarm"));
+                case CORRUPT -> add(FindingType.ETCD_CORRUPT, names);
+                case UNKNOWN -> add(FindingType.ETCD_ALARM, names);
             }
         }
     }
@@ -246,7 +232,7 @@ final class EtcdFindings {
     private void comparison(DataComparison comparison) {
         if (!comparison.different().isEmpty()) {
             String names = comparison.different().stream().map(this::label).collect(Collectors.joining(", "));
-            add(Severity.DEGRADED, StatusMessage.ETCD_DATA_DIFFERS, names, Long.toString(comparison.revision()));
+            add(FindingType.ETCD_DATA_DIFFERS, names, Long.toString(comparison.revision()));
         }
     }
 

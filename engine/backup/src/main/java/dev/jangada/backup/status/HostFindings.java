@@ -1,7 +1,5 @@
 package dev.jangada.backup.status;
 
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.hosts.facts.DiskSpace;
 import dev.jangada.hosts.facts.HostCertificate;
 import dev.jangada.hosts.facts.HostFacts;
@@ -37,7 +35,7 @@ final class HostFindings {
     private final Instant now;
     private final List<StatusFinding> findings = new ArrayList<>();
 
-    private final Set<StatusMessage> renewals = EnumSet.noneOf(StatusMessage.class);
+    private final Set<FindingType> renewals = EnumSet.noneOf(FindingType.class);
 
     private HostFindings(HostsStatus hosts, Instant now) {
         this.hosts = hosts;
@@ -46,27 +44,26 @@ final class HostFindings {
 
     static List<StatusFinding> of(HostsStatus hosts, Instant now) {
         var findings = new HostFindings(hosts, now);
-        hosts.unusable().ifPresent(why -> findings.add(Severity.DEGRADED, StatusMessage.HOSTS_UNUSABLE, why));
+        hosts.unusable().ifPresent(why -> findings.add(FindingType.HOSTS_UNUSABLE, why));
         findings.unreachable();
         findings.withoutRoot();
         findings.clocks();
         hosts.hosts().forEach(host -> host.facts().ifPresent(facts -> findings.host(host.host(), facts)));
-        findings.renewals.forEach(advice -> findings.add(Severity.NOTE, advice));
+        findings.renewals.forEach(advice -> findings.add(advice));
         if (hosts.leftOut() > 0) {
-            findings.add(Severity.NOTE, StatusMessage.HOSTS_LEFT_OUT, hosts.leftOut());
+            findings.add(FindingType.HOSTS_LEFT_OUT, hosts.leftOut());
         }
         return findings.findings;
     }
 
-    private void add(Severity severity, StatusMessage message, Object... arguments) {
-        findings.add(StatusFinding.of(severity, Area.HOSTS, message, arguments));
+    private void add(FindingType type, Object... arguments) {
+        findings.add(StatusFinding.of(type, arguments));
     }
 
     /** Adds a finding about a host, whose name is the first argument of the message. */
-    private void addFor(String name, StatusMessage message, Object... others) {
+    private void addFor(String name, FindingType type, Object... others) {
         Object[] arguments = Stream.concat(Stream.of(name), Stream.of(others)).toArray();
-        findings.add(StatusFinding.of(Severity.DEGRADED, Area.HOSTS, message, arguments)
-                .on(name));
+        findings.add(StatusFinding.of(type, arguments).on(name));
     }
 
     private void unreachable() {
@@ -74,14 +71,12 @@ final class HostFindings {
                 hosts.hosts().stream().filter(host -> host.facts().isEmpty()).toList();
         if (silent.size() > MOST_NAMES) {
             add(
-                    Severity.DEGRADED,
-                    StatusMessage.HOSTS_UNREACHABLE,
+                    FindingType.HOSTS_UNREACHABLE,
                     silent.size(),
                     names(silent),
                     silent.getFirst().problem().orElseThrow());
         } else {
-            silent.forEach(host ->
-                    host.problem().ifPresent(why -> add(Severity.DEGRADED, StatusMessage.HOST_UNREACHABLE, why)));
+            silent.forEach(host -> host.problem().ifPresent(why -> add(FindingType.HOST_UNREACHABLE, why)));
         }
     }
 
@@ -91,8 +86,7 @@ final class HostFindings {
                 .toList();
         if (!limited.isEmpty()) {
             add(
-                    Severity.NOTE,
-                    StatusMessage.HOSTS_WITHOUT_ROOT,
+                    FindingType.HOSTS_WITHOUT_ROOT,
                     names(limited),
                     limited.getFirst().facts().flatMap(HostFacts::withoutRoot).orElseThrow());
         }
@@ -111,10 +105,7 @@ final class HostFindings {
                 .toList();
         Duration usual = all.size() < MOST_NAMES ? Duration.ZERO : all.get(all.size() / 2);
         if (isLarge(usual)) {
-            add(
-                    Severity.NOTE,
-                    usual.isPositive() ? StatusMessage.CLOCK_HERE_BEHIND : StatusMessage.CLOCK_HERE_AHEAD,
-                    seconds(usual));
+            add(usual.isPositive() ? FindingType.CLOCK_HERE_BEHIND : FindingType.CLOCK_HERE_AHEAD, seconds(usual));
         }
         hosts.hosts()
                 .forEach(host -> host.facts()
@@ -123,7 +114,7 @@ final class HostFindings {
                         .filter(HostFindings::isLarge)
                         .ifPresent(ahead -> addFor(
                                 host.host().name(),
-                                ahead.isPositive() ? StatusMessage.HOST_CLOCK_AHEAD : StatusMessage.HOST_CLOCK_BEHIND,
+                                ahead.isPositive() ? FindingType.HOST_CLOCK_AHEAD : FindingType.HOST_CLOCK_BEHIND,
                                 seconds(ahead))));
     }
 
@@ -140,7 +131,7 @@ final class HostFindings {
         facts.disks().forEach(disk -> disk(name, disk));
         Memory memory = facts.memory();
         if (memory.total() > 0 && memory.available() < LEAST_MEMORY) {
-            addFor(name, StatusMessage.HOST_MEMORY, memory.available() >> 20);
+            addFor(name, FindingType.HOST_MEMORY, memory.available() >> 20);
         }
         certificates(name, facts.certificatesInUse(name));
         findings.addAll(ControlPlaneFindings.of(host, facts));
@@ -152,7 +143,7 @@ final class HostFindings {
         if (isFull || isFullOfFiles) {
             addFor(
                     name,
-                    isFull ? StatusMessage.HOST_DISK : StatusMessage.HOST_DISK_FILES,
+                    isFull ? FindingType.HOST_DISK : FindingType.HOST_DISK_FILES,
                     disk.freePercent(),
                     String.join(", ", disk.directories()));
         }
@@ -165,8 +156,8 @@ final class HostFindings {
         List<HostCertificate> soon = certificates.stream()
                 .filter(certificate -> certificate.ends().isAfter(now) && isLate(certificate))
                 .toList();
-        report(StatusMessage.HOST_CERTIFICATES_ENDED, name, over);
-        report(StatusMessage.HOST_CERTIFICATES_END, name, soon);
+        report(FindingType.HOST_CERTIFICATES_ENDED, name, over);
+        report(FindingType.HOST_CERTIFICATES_END, name, soon);
     }
 
     private boolean isLate(HostCertificate certificate) {
@@ -177,7 +168,7 @@ final class HostFindings {
         return certificate.ends().isBefore(now.plus(margin));
     }
 
-    private void report(StatusMessage message, String name, List<HostCertificate> certificates) {
+    private void report(FindingType type, String name, List<HostCertificate> certificates) {
         if (certificates.isEmpty()) {
             return;
         }
@@ -191,6 +182,6 @@ final class HostFindings {
                 .min(Instant::compareTo)
                 .orElseThrow();
         certificates.forEach(certificate -> CertificateAdvice.of(certificate).ifPresent(renewals::add));
-        addFor(name, message, certificates.size(), files, StatusEvaluator.seconds(first));
+        addFor(name, type, certificates.size(), files, StatusEvaluator.seconds(first));
     }
 }

@@ -1,7 +1,5 @@
 package dev.jangada.backup.status;
 
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
@@ -38,19 +36,17 @@ final class MembershipFindings {
         if (strangers.size() >= etcd.voters() && !strangers.isEmpty()) {
             // Joining them to the cluster that answers could replace the only real data.
             findings.add(StatusFinding.of(
-                    Severity.DEGRADED,
-                    Area.ETCD,
-                    StatusMessage.ETCD_FEW_MEMBERS,
+                    FindingType.ETCD_FEW_MEMBERS,
                     etcd.listed().stream().map(Member::name).collect(Collectors.joining(", ")),
                     strangers.stream().map(host -> host.host().name()).collect(Collectors.joining(", "))));
         } else {
-            strangers.forEach(host -> findings.add(about(host, StatusMessage.HOST_NOT_A_MEMBER)));
+            strangers.forEach(host -> findings.add(about(host, FindingType.HOST_NOT_A_MEMBER)));
         }
         checked.stream()
                 .filter(host -> installation(host).isEmpty())
                 .filter(host ->
                         !ControlPlaneFindings.isReset(host.host(), host.facts().orElseThrow()))
-                .forEach(host -> findings.add(about(host, StatusMessage.HOST_WITHOUT_ETCD)));
+                .forEach(host -> findings.add(about(host, FindingType.HOST_WITHOUT_ETCD)));
         return findings;
     }
 
@@ -62,8 +58,8 @@ final class MembershipFindings {
         return member.name().equals(etcd.memberName()) || !Collections.disjoint(member.peerUrls(), etcd.peerUrls());
     }
 
-    private static StatusFinding about(HostStatus host, StatusMessage message) {
+    private static StatusFinding about(HostStatus host, FindingType type) {
         String name = host.host().name();
-        return StatusFinding.of(Severity.DEGRADED, Area.ETCD, message, name).on(name);
+        return StatusFinding.of(type, name).on(name);
     }
 }

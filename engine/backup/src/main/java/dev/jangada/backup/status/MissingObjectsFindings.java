@@ -1,8 +1,6 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.incident.LastGoodMoment;
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -100,25 +98,19 @@ final class MissingObjectsFindings {
     private StatusFinding deleted(Group group) {
         String command =
                 next.line("jangada", "restore", "--from", group.source(), "-n", String.join(",", group.names()));
-        return note(StatusMessage.NAMESPACES_GONE, group, command)
+        return note(FindingType.NAMESPACES_GONE, group, command)
                 .with(new NextStep.RestoreNamespaces(group.source(), group.names()));
     }
 
     private StatusFinding terminating(Group group) {
         String command = next.line("jangada", "diff", group.source(), "live", "-n", String.join(",", group.names()));
-        return note(StatusMessage.NAMESPACES_TERMINATING, group, command).with(new NextStep.Compare(group.source()));
+        return note(FindingType.NAMESPACES_TERMINATING, group, command).with(new NextStep.Compare(group.source()));
     }
 
-    private static StatusFinding note(StatusMessage message, Group group, String command) {
+    private static StatusFinding note(FindingType type, Group group, String command) {
         List<String> names = group.names();
-        return note(
-                message,
-                names.size(),
-                StatusEvaluator.some(names),
-                group.source(),
-                group.time(),
-                command,
-                group.remark());
+        return StatusFinding.of(
+                type, names.size(), StatusEvaluator.some(names), group.source(), group.time(), command, group.remark());
     }
 
     private StatusFinding objects() {
@@ -128,8 +120,8 @@ final class MissingObjectsFindings {
         List<String> kinds = mostFirst(missing.byKind()).stream()
                 .map(kind -> kind + " (" + missing.byKind().get(kind) + ")")
                 .toList();
-        return note(
-                        StatusMessage.OBJECTS_GONE,
+        return StatusFinding.of(
+                        FindingType.OBJECTS_GONE,
                         missing.objects(),
                         StatusEvaluator.some(kinds),
                         namespaces.size(),
@@ -150,20 +142,10 @@ final class MissingObjectsFindings {
 
     private StatusFinding incomplete(Problem why) {
         if (why.exitCode() != ExitCode.CORRUPT) {
-            return note(StatusMessage.OBJECTS_UNKNOWN, TimeLimit.withAdvice(why));
+            return StatusFinding.of(FindingType.OBJECTS_UNKNOWN, TimeLimit.withAdvice(why));
         }
         String id = missing.backup().id().brief();
-        return StatusFinding.of(
-                        Severity.DEGRADED,
-                        Area.BACKUPS,
-                        StatusMessage.BACKUP_UNREADABLE,
-                        id,
-                        why,
-                        next.line("jangada", "backup", "verify", id))
+        return StatusFinding.of(FindingType.BACKUP_UNREADABLE, id, why, next.line("jangada", "backup", "verify", id))
                 .with(new NextStep.OpenBackup(missing.backup()));
-    }
-
-    private static StatusFinding note(StatusMessage message, Object... arguments) {
-        return StatusFinding.of(Severity.NOTE, Area.OBJECTS, message, arguments);
     }
 }

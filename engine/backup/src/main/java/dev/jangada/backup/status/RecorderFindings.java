@@ -2,8 +2,6 @@ package dev.jangada.backup.status;
 
 import static dev.jangada.backup.status.StatusEvaluator.seconds;
 
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,16 +23,14 @@ final class RecorderFindings {
         var findings = new ArrayList<StatusFinding>();
         Instant stored = seconds(recorder.storedUpTo().time());
         if (recorder.isStopped(now)) {
-            findings.add(finding(Severity.NOTE, StatusMessage.RECORDER_STOPPED, stored));
+            findings.add(StatusFinding.of(FindingType.RECORDER_STOPPED, stored));
         } else if (recorder.isBehind(now)) {
-            findings.add(finding(
-                    Severity.DEGRADED, StatusMessage.RECORDER_BEHIND, stored, RecorderStatus.STOPPED_AFTER.toDays()));
+            findings.add(StatusFinding.of(FindingType.RECORDER_BEHIND, stored, RecorderStatus.STOPPED_AFTER.toDays()));
         } else {
             recorder.withoutBackupSince()
                     .filter(since -> since.isBefore(now.minus(BACKUP_TIMEOUT)))
-                    .ifPresent(since -> findings.add(finding(
-                                    Severity.DEGRADED,
-                                    StatusMessage.RECORDER_WITHOUT_BACKUP,
+                    .ifPresent(since -> findings.add(StatusFinding.of(
+                                    FindingType.RECORDER_WITHOUT_BACKUP,
                                     seconds(since),
                                     next.line("jangada", "backup", "create"))
                             .with(new NextStep.CreateBackup())));
@@ -42,22 +38,18 @@ final class RecorderFindings {
         recorder.gaps().reversed().stream()
                 .findFirst()
                 .filter(gap -> gap.until().isAfter(now.minus(GAP_MAX_AGE)))
-                .ifPresent(gap -> findings.add(finding(
-                        Severity.NOTE, StatusMessage.RECORDER_GAPS, seconds(gap.from()), seconds(gap.until()))));
+                .ifPresent(gap -> findings.add(
+                        StatusFinding.of(FindingType.RECORDER_GAPS, seconds(gap.from()), seconds(gap.until()))));
         recorder.proof()
                 .filter(proof -> !proof.good())
-                .ifPresent(proof -> findings.add(finding(
-                        recorder.isStopped(now) ? Severity.NOTE : Severity.DEGRADED,
-                        StatusMessage.CHANGES_PROOF_FAILED,
-                        seconds(proof.about().time()),
-                        next.line("jangada", "backup", "evidence"))));
+                .ifPresent(proof -> findings.add(StatusFinding.of(
+                                FindingType.CHANGES_PROOF_FAILED,
+                                seconds(proof.about().time()),
+                                next.line("jangada", "backup", "evidence"))
+                        .noteIf(recorder.isStopped(now))));
         recorder.damage().stream()
                 .findFirst()
-                .ifPresent(why -> findings.add(finding(Severity.DEGRADED, StatusMessage.CHANGES_LOG_DAMAGED, why)));
+                .ifPresent(why -> findings.add(StatusFinding.of(FindingType.CHANGES_LOG_DAMAGED, why)));
         return findings;
-    }
-
-    private static StatusFinding finding(Severity severity, StatusMessage message, Object... arguments) {
-        return StatusFinding.of(severity, Area.BACKUPS, message, arguments);
     }
 }

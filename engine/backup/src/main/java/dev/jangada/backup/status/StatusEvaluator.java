@@ -4,8 +4,6 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.StepResult;
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.ExitCode;
@@ -47,12 +45,12 @@ final class StatusEvaluator {
                 .toList();
     }
 
-    private void add(Severity severity, Area area, StatusMessage message, Object... arguments) {
-        findings.add(StatusFinding.of(severity, area, message, arguments));
+    private void add(FindingType type, Object... arguments) {
+        findings.add(StatusFinding.of(type, arguments));
     }
 
-    private void add(NextStep step, Severity severity, Area area, StatusMessage message, Object... arguments) {
-        findings.add(StatusFinding.of(severity, area, message, arguments).with(step));
+    private void add(NextStep step, FindingType type, Object... arguments) {
+        findings.add(StatusFinding.of(type, arguments).with(step));
     }
 
     /** The first few of some names. */
@@ -66,16 +64,10 @@ final class StatusEvaluator {
         probe.unfinished()
                 .ifPresent(recovery -> add(
                         new NextStep.OpenRecovery(),
-                        Severity.DEGRADED,
-                        Area.RECOVERY,
-                        recovery.isInterrupted()
-                                ? StatusMessage.RECOVERY_INTERRUPTED
-                                : StatusMessage.RECOVERY_UNFINISHED,
+                        recovery.isInterrupted() ? FindingType.RECOVERY_INTERRUPTED : FindingType.RECOVERY_UNFINISHED,
                         recovery.id(),
                         recovery.runBy()));
-        probe.unknown()
-                .ifPresent(why ->
-                        add(Severity.NOTE, Area.RECOVERY, StatusMessage.RECOVERY_UNKNOWN, TimeLimit.withAdvice(why)));
+        probe.unknown().ifPresent(why -> add(FindingType.RECOVERY_UNKNOWN, TimeLimit.withAdvice(why)));
     }
 
     /**
@@ -93,9 +85,7 @@ final class StatusEvaluator {
                 if (isThisCluster && restore.began().isAfter(now.minus(RESTORE_MAX_AGE))) {
                     add(
                             new NextStep.OpenRestore(restore.id()),
-                            Severity.DEGRADED,
-                            Area.RESTORES,
-                            StatusMessage.RESTORE_INTERRUPTED,
+                            FindingType.RESTORE_INTERRUPTED,
                             restore.id(),
                             restore.source(),
                             seconds(restore.began()),
@@ -103,7 +93,7 @@ final class StatusEvaluator {
                 }
             }
         } catch (Problem unreadable) {
-            add(Severity.NOTE, Area.RESTORES, StatusMessage.RESTORES_UNKNOWN, unreadable);
+            add(FindingType.RESTORES_UNKNOWN, unreadable);
         }
     }
 
@@ -123,29 +113,17 @@ final class StatusEvaluator {
         boolean isDown = api.isKnown() || (api.isLate() && !failing.isEmpty() && failing.equals(controlPlane));
         api.down()
                 .ifPresent(why -> add(
-                        isDown ? Severity.DOWN : Severity.DEGRADED,
-                        Area.API,
-                        isDown
-                                ? StatusMessage.API_DOWN
-                                : api.isLate() ? StatusMessage.API_LATE : StatusMessage.API_UNKNOWN,
+                        isDown ? FindingType.API_DOWN : api.isLate() ? FindingType.API_LATE : FindingType.API_UNKNOWN,
                         why));
         boolean isEtcdWell = etcd.filter(
                         known -> known.running() > 0 && known.outsiders().isEmpty())
                 .isPresent();
         if (isDown && api.down().isPresent() && isEtcdWell && !failing.isEmpty()) {
-            add(
-                    Severity.DEGRADED,
-                    Area.API,
-                    StatusMessage.API_DOWN_ETCD_UP,
-                    failing.getFirst().host().name());
+            add(FindingType.API_DOWN_ETCD_UP, failing.getFirst().host().name());
         }
         api.replacedServer()
-                .ifPresent(down -> add(
-                        Severity.DEGRADED,
-                        Area.API,
-                        StatusMessage.API_REPLACED,
-                        down,
-                        api.server().orElse("")));
+                .ifPresent(
+                        down -> add(FindingType.API_REPLACED, down, api.server().orElse("")));
         nodes(api);
     }
 
@@ -157,30 +135,27 @@ final class StatusEvaluator {
     }
 
     private void nodes(ApiStatus api) {
-        api.nodesUnknown().ifPresent(why -> add(Severity.DEGRADED, Area.NODES, StatusMessage.NODES_UNKNOWN, why));
+        api.nodesUnknown().ifPresent(why -> add(FindingType.NODES_UNKNOWN, why));
         int bad = api.notReady().size();
         if (bad == 0) {
             return;
         }
         String names = some(api.notReady());
         if (bad == api.nodes()) {
-            add(Severity.DOWN, Area.NODES, StatusMessage.NO_NODE_READY, bad, names);
+            add(FindingType.NO_NODE_READY, bad, names);
         } else {
-            add(Severity.DEGRADED, Area.NODES, StatusMessage.NODES_NOT_READY, bad, api.nodes(), names);
+            add(FindingType.NODES_NOT_READY, bad, api.nodes(), names);
         }
     }
 
     void etcdUnusable(Problem why) {
-        add(Severity.DEGRADED, Area.ETCD, StatusMessage.ETCD_MEMBER_DOWN, why);
+        add(FindingType.ETCD_MEMBER_DOWN, why);
     }
 
     /** etcd runs on hosts that are known, and could not be asked. If the user gives no rights for it, that is no fault of the cluster. */
     void etcdUnknown(Problem why) {
-        add(
-                why.exitCode() == ExitCode.REFUSED ? Severity.NOTE : Severity.DEGRADED,
-                Area.ETCD,
-                StatusMessage.ETCD_UNKNOWN,
-                TimeLimit.withAdvice(why));
+        findings.add(StatusFinding.of(FindingType.ETCD_UNKNOWN, TimeLimit.withAdvice(why))
+                .noteIf(why.exitCode() == ExitCode.REFUSED));
     }
 
     void etcd(EtcdStatus etcd, List<HostStatus> hosts) {
@@ -192,11 +167,9 @@ final class StatusEvaluator {
     }
 
     void eventsEtcdUnknown(Problem why) {
-        add(
-                why.exitCode() == ExitCode.REFUSED ? Severity.NOTE : Severity.DEGRADED,
-                Area.ETCD,
-                StatusMessage.EVENTS_ETCD,
-                new Problem(ExitCode.DONE, StatusMessage.ETCD_UNKNOWN, why));
+        findings.add(
+                StatusFinding.of(FindingType.EVENTS_ETCD, new Problem(ExitCode.DONE, StatusMessage.ETCD_UNKNOWN, why))
+                        .noteIf(why.exitCode() == ExitCode.REFUSED));
     }
 
     void hosts(HostsStatus hosts, Optional<EtcdStatus> etcd) {
@@ -210,9 +183,7 @@ final class StatusEvaluator {
             Backup last = backups.complete().orElseThrow();
             add(
                     new NextStep.OpenBackup(last),
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.CLUSTER_NOT_IN_BACKUPS,
+                    FindingType.CLUSTER_NOT_IN_BACKUPS,
                     last.sourceName(),
                     seconds(last.time()),
                     next("create", "--new-cluster"));
@@ -229,27 +200,23 @@ final class StatusEvaluator {
         Instant ends = certificate.ends();
         Instant day = seconds(ends);
         if (!ends.isAfter(now)) {
-            add(Severity.DEGRADED, Area.CERTIFICATES, StatusMessage.CERTIFICATE_ENDED, certificate.name(), day);
+            add(FindingType.CERTIFICATE_ENDED, certificate.name(), day);
         } else if (ends.isBefore(now.plus(CERTIFICATE_MARGIN))) {
             long days = Duration.between(now, ends).toDays();
-            add(Severity.DEGRADED, Area.CERTIFICATES, StatusMessage.CERTIFICATE_ENDS, certificate.name(), day, days);
+            add(FindingType.CERTIFICATE_ENDS, certificate.name(), day, days);
         }
     }
 
     void backups(BackupStatus backups) {
         if (backups.unreadable().isPresent()) {
             add(
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    backups.isLate() ? StatusMessage.REPOSITORY_UNKNOWN : StatusMessage.REPOSITORY_UNREADABLE,
+                    backups.isLate() ? FindingType.REPOSITORY_UNKNOWN : FindingType.REPOSITORY_UNREADABLE,
                     TimeLimit.withAdvice(backups.unreadable().get()));
             return;
         }
         if (!backups.damaged().isEmpty()) {
             add(
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.SNAPSHOTS_DAMAGED,
+                    FindingType.SNAPSHOTS_DAMAGED,
                     backups.damaged().size(),
                     backups.damaged().getFirst().brief());
         }
@@ -260,61 +227,41 @@ final class StatusEvaluator {
                 .ifPresent(volumes -> findings.addAll(
                         VolumeFindings.of(volumes, backups.time().now(), order.next())));
         findings.addAll(DrillFindings.of(backups.drills(), backups.time().now(), order.next()));
-        backups.recorderUnknown()
-                .ifPresent(why -> add(Severity.NOTE, Area.BACKUPS, StatusMessage.RECORDER_UNKNOWN, why));
+        backups.recorderUnknown().ifPresent(why -> add(FindingType.RECORDER_UNKNOWN, why));
         backups.clusterChange()
-                .ifPresent(change -> findings.add(StatusFinding.of(Severity.DEGRADED, Area.BACKUPS, change.problem())
-                        .with(new NextStep.OpenBackup(change.lastBefore().getFirst()))));
+                .ifPresent(change -> add(
+                        new NextStep.OpenBackup(change.lastBefore().getFirst()),
+                        FindingType.CLUSTER_CHANGED,
+                        change.problem()));
         if (backups.complete().isEmpty()) {
-            add(
-                    new NextStep.CreateBackup(),
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.NO_BACKUP,
-                    order.cluster(),
-                    next("create"));
+            add(new NextStep.CreateBackup(), FindingType.NO_BACKUP, order.cluster(), next("create"));
             return;
         }
         Backup complete = backups.complete().get();
         Instant present = backups.time().now();
-        age(
-                complete,
-                order.maxAge(),
-                StatusMessage.BACKUP_TOO_OLD,
-                present,
-                new NextStep.CreateBackup(),
-                next("create"));
+        age(complete, order.maxAge(), FindingType.BACKUP_TOO_OLD, present, new NextStep.CreateBackup(), next("create"));
         backups.newest()
                 .filter(newest -> !newest.complete())
                 .ifPresent(newest -> add(
                         new NextStep.OpenBackup(newest),
-                        Severity.NOTE,
-                        Area.BACKUPS,
-                        StatusMessage.NEWEST_INCOMPLETE,
+                        FindingType.NEWEST_INCOMPLETE,
                         seconds(newest.time()),
                         next("show", newest.id().brief())));
         backups.failedRehearsal()
-                .ifPresent(entry -> add(
-                        Severity.NOTE,
-                        Area.BACKUPS,
-                        StatusMessage.REHEARSAL_FAILED,
-                        seconds(entry.begun()),
-                        next("evidence")));
+                .ifPresent(entry -> add(FindingType.REHEARSAL_FAILED, seconds(entry.begun()), next("evidence")));
         order.verifiedMaxAge()
                 .ifPresent(age -> backups.verified()
                         .ifPresentOrElse(
                                 verified -> age(
                                         verified,
                                         age,
-                                        StatusMessage.VERIFIED_TOO_OLD,
+                                        FindingType.VERIFIED_TOO_OLD,
                                         present,
                                         new NextStep.OpenBackup(complete),
                                         next("verify", "latest")),
                                 () -> add(
                                         new NextStep.OpenBackup(complete),
-                                        Severity.DEGRADED,
-                                        Area.BACKUPS,
-                                        StatusMessage.NEVER_VERIFIED,
+                                        FindingType.NEVER_VERIFIED,
                                         order.cluster(),
                                         next("verify", "latest"))));
     }
@@ -322,19 +269,12 @@ final class StatusEvaluator {
     /** Reports wrong clocks, because they hide missing backups. */
     private void clocks(BackupStatus backups) {
         if (backups.time().isClockBehind()) {
-            add(
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.CLOCK_BEHIND,
-                    seconds(now),
-                    seconds(backups.time().now()));
+            add(FindingType.CLOCK_BEHIND, seconds(now), seconds(backups.time().now()));
         }
         if (!backups.misdated().isEmpty()) {
             Backup last = backups.misdated().getLast();
             add(
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.BACKUPS_MISDATED,
+                    FindingType.BACKUPS_MISDATED,
                     backups.misdated().size(),
                     last.id().brief(),
                     seconds(last.time()),
@@ -344,12 +284,12 @@ final class StatusEvaluator {
 
     /** Notes that backups were not checked, because no repository is configured. */
     void noRepository() {
-        add(Severity.NOTE, Area.BACKUPS, StatusMessage.NO_REPOSITORY);
+        add(FindingType.NO_REPOSITORY);
     }
 
     /** Reports the last scheduled run. Missed runs show in the age of the newest backup. */
     void runs(StatusProbes.RunProbe runs) {
-        runs.unreadable().ifPresent(why -> add(Severity.NOTE, Area.BACKUPS, StatusMessage.RUNS_UNKNOWN, why));
+        runs.unreadable().ifPresent(why -> add(FindingType.RUNS_UNKNOWN, why));
         runs.last()
                 .filter(run -> run.ended().isAfter(now.minus(order.maxAge())))
                 .ifPresent(this::run);
@@ -367,31 +307,22 @@ final class StatusEvaluator {
         }
         Instant made = Instant.ofEpochSecond(seconds);
         boolean isThere = backups.complete()
-                .filter(newest -> !newest.time().isBefore(made))
-                .isPresent();
+                        .filter(newest -> !newest.time().isBefore(made))
+                        .isPresent()
+                // A backup that a fast clock has dated is there too, and has its own finding.
+                || backups.misdated().stream().anyMatch(backup -> !backup.time().isBefore(made));
         if (!isThere && !backups.time().isAhead(made)) {
-            add(
-                    new NextStep.CreateBackup(),
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    StatusMessage.LAST_MADE_MISSING,
-                    seconds(made));
+            add(new NextStep.CreateBackup(), FindingType.LAST_MADE_MISSING, seconds(made));
         }
     }
 
     private void run(RunStatus run) {
         run.firstFailure()
                 .flatMap(StepResult::failure)
-                .ifPresent(why -> add(
-                        Severity.NOTE, Area.BACKUPS, StatusMessage.RUN_NOT_WELL, seconds(run.begun()), why.sentence()));
+                .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence()));
         run.steps().stream()
                 .flatMap(step -> step.warnings().stream())
-                .forEach(warning -> add(
-                        Severity.NOTE,
-                        Area.BACKUPS,
-                        StatusMessage.RUN_WARNED,
-                        seconds(run.begun()),
-                        warning.sentence()));
+                .forEach(warning -> add(FindingType.RUN_WARNED, seconds(run.begun()), warning.sentence()));
     }
 
     private String next(String... words) {
@@ -415,27 +346,16 @@ final class StatusEvaluator {
                 .orElseGet(() -> new Problem(ExitCode.DONE, StatusMessage.NONE_IS_INTACT));
         add(
                 new NextStep.OpenBackup(suspect.orElse(failed.getFirst())),
-                Severity.DEGRADED,
-                Area.BACKUPS,
-                StatusMessage.VERIFICATION_FAILED,
+                FindingType.VERIFICATION_FAILED,
                 failed.size(),
                 some(failed.stream().map(backup -> backup.id().brief()).toList()),
                 advice);
     }
 
-    private void age(
-            Backup backup, Duration most, StatusMessage message, Instant present, NextStep step, String command) {
+    private void age(Backup backup, Duration most, FindingType type, Instant present, NextStep step, String command) {
         Duration age = Duration.between(backup.time(), present);
         if (age.compareTo(most) > 0) {
-            add(
-                    step,
-                    Severity.DEGRADED,
-                    Area.BACKUPS,
-                    message,
-                    seconds(backup.time()),
-                    most.toHours(),
-                    age.toHours(),
-                    command);
+            add(step, type, seconds(backup.time()), most.toHours(), age.toHours(), command);
         }
     }
 

@@ -2,81 +2,69 @@ package dev.jangada.backup.status;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A problem found while checking a cluster.
- *
- * @param severity how serious it is
- * @param area the affected part
+ * @param type what it means
+ * @param severity that of the type, or a note
  * @param host the name of the host that it is about, if it is about one
  * @param sentence what is wrong and what to do
  * @param next the next step, if the web UI has a page for it
  */
 public record StatusFinding(
-        Severity severity, Area area, Optional<String> host, Problem sentence, Optional<NextStep> next) {
+        FindingType type, Severity severity, Optional<String> host, Problem sentence, Optional<NextStep> next) {
 
-    /** The codes of findings that mean that something was lost or left half done. */
-    private static final Set<String> INCIDENTS = Set.of(
-            "namespaces-gone",
-            "namespaces-terminating",
-            "objects-gone",
-            "restore-interrupted",
-            "recovery-interrupted",
-            "recovery-unfinished",
-            "verification-failed",
-            "drill-failed",
-            "backup-unreadable",
-            "snapshots-damaged",
-            "volumes-damaged",
-            "changes-log-damaged",
-            "last-made-missing",
-            "repository-unreadable",
-            "cluster-changed",
-            "cluster-not-in-backups");
-
-    /** The codes of findings that only say that a check timed out or was not run. */
-    private static final Set<String> UNKNOWN = Set.of(
-            "api-unknown",
-            "api-late",
-            "nodes-unknown",
-            "etcd-unknown",
-            "hosts-unusable",
-            "no-repository",
-            "repository-unknown",
-            "objects-unknown",
-            "restores-unknown",
-            "recorder-unknown",
-            "recovery-unknown");
-
-    static StatusFinding of(Severity severity, Area area, Problem sentence) {
-        return new StatusFinding(severity, area, Optional.empty(), sentence, Optional.empty());
+    /** A finding with the text of its type. */
+    static StatusFinding of(FindingType type, @Nullable Object... arguments) {
+        return saying(type, new Problem(ExitCode.DONE, type.message(), arguments));
     }
 
-    static StatusFinding of(Severity severity, Area area, StatusMessage message, Object... arguments) {
-        return of(severity, area, new Problem(ExitCode.DONE, message, (@org.jspecify.annotations.Nullable Object[])
-                arguments));
+    /** A finding with another text, whose code it takes. */
+    public static StatusFinding saying(FindingType type, Problem sentence) {
+        return new StatusFinding(type, type.severity(), Optional.empty(), sentence, Optional.empty());
+    }
+
+    /** The stable name in JSON and metrics. */
+    public String code() {
+        return sentence.code();
+    }
+
+    /** The affected part. */
+    public Area area() {
+        return type.area();
     }
 
     /** Whether something was lost or left half done. Such a finding comes first among those of its severity. */
     public boolean isIncident() {
-        return INCIDENTS.contains(sentence.code());
+        return type.isIncident();
     }
 
     /** Whether a check timed out or was not run, so that the state of its part is unknown. */
     public boolean isUnknown() {
-        return UNKNOWN.contains(sentence.code());
+        return type.isUnknown();
+    }
+
+    /** The same finding with another text. */
+    public StatusFinding withSentence(Problem other) {
+        return new StatusFinding(type, severity, host, other, next);
     }
 
     /** The same finding with a next step. */
     StatusFinding with(NextStep step) {
-        return new StatusFinding(severity, area, host, sentence, Optional.of(step));
+        return new StatusFinding(type, severity, host, sentence, Optional.of(step));
     }
 
     /** The same finding, about a host. */
     StatusFinding on(String name) {
-        return new StatusFinding(severity, area, Optional.of(name), sentence, next);
+        return new StatusFinding(type, severity, Optional.of(name), sentence, next);
+    }
+
+    /** The same finding, as a note if it is harmless. */
+    StatusFinding noteIf(boolean isHarmless) {
+        return isHarmless ? new StatusFinding(type, Severity.NOTE, host, sentence, next) : this;
     }
 
     /** How serious a finding is. */
@@ -86,7 +74,12 @@ public record StatusFinding(
         /** Something needs attention, or could not be checked. */
         DEGRADED,
         /** The cluster cannot be worked with. */
-        DOWN
+        DOWN;
+
+        /** The word in JSON and metrics. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** The affected part. */
@@ -103,6 +96,11 @@ public record StatusFinding(
         /** Restores of objects. */
         RESTORES,
         /** The recovery of etcd. */
-        RECOVERY
+        RECOVERY;
+
+        /** The word in JSON. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

@@ -138,5 +138,7 @@ enum StatusMessage implements Message {
     OLDER_DRILL_FAILED,
     DRILL_NOT_RUN,
     DRILL_TOO_OLD,
-    NO_DRILL
+    NO_DRILL,
+    CLUSTER_CHANGED,
+    OUTAGE
 }

@@ -2,8 +2,6 @@ package dev.jangada.backup.status;
 
 import static dev.jangada.backup.status.StatusEvaluator.seconds;
 
-import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,42 +17,34 @@ final class VolumeFindings {
         var findings = new ArrayList<StatusFinding>();
         String create = next.line("jangada", "backup", "create", "--volumes");
         if (volumes.isDamaged()) {
-            findings.add(finding(
-                    Severity.DEGRADED,
-                    StatusMessage.VOLUMES_DAMAGED,
-                    next.line("jangada", "repository", "check", "--read-data")));
+            findings.add(StatusFinding.of(
+                    FindingType.VOLUMES_DAMAGED, next.line("jangada", "repository", "check", "--read-data")));
         }
         if (!volumes.isActive(now)) {
             return findings;
         }
-        volumes.failure().ifPresent(why -> findings.add(finding(Severity.DEGRADED, StatusMessage.VOLUMES_FAILED, why)));
+        volumes.failure().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_FAILED, why)));
         if (!volumes.gaps().isEmpty()) {
-            findings.add(finding(
-                    Severity.DEGRADED,
-                    StatusMessage.VOLUME_GAPS,
+            findings.add(StatusFinding.of(
+                    FindingType.VOLUME_GAPS,
                     volumes.gaps().size(),
                     StatusEvaluator.some(List.copyOf(volumes.gaps().keySet())),
                     volumes.gaps().firstEntry().getValue(),
                     next.line("jangada", "volumes", "list")));
         }
         if (volumes.attempted().isEmpty()) {
-            findings.add(finding(Severity.NOTE, StatusMessage.NO_VOLUME_BACKUP, create));
+            findings.add(StatusFinding.of(FindingType.NO_VOLUME_BACKUP, create));
         }
         volumes.maxAge()
                 .ifPresent(limit -> volumes.newest()
                         .map(VolumeStatus.Run::started)
                         .filter(started -> started.isBefore(now.minus(limit)))
-                        .ifPresent(started -> findings.add(finding(
-                                Severity.DEGRADED,
-                                StatusMessage.VOLUMES_TOO_OLD,
+                        .ifPresent(started -> findings.add(StatusFinding.of(
+                                FindingType.VOLUMES_TOO_OLD,
                                 seconds(started),
                                 limit.toHours(),
                                 Duration.between(started, now).toHours(),
                                 create))));
         return findings;
-    }
-
-    private static StatusFinding finding(Severity severity, StatusMessage message, Object... arguments) {
-        return StatusFinding.of(severity, Area.BACKUPS, message, arguments);
     }
 }

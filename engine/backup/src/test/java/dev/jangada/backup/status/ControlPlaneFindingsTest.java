@@ -160,11 +160,11 @@ class ControlPlaneFindingsTest {
     @Test
     void eachCertificateGetsTheAdviceOfItsIssuer() {
         Map.of(
-                        "/etc/kubernetes/pki/etcd/peer.crt", StatusMessage.RENEW_KUBEADM,
-                        "/etc/kubernetes/admin.conf", StatusMessage.RENEW_KUBEADM,
-                        "/etc/kubernetes/kubelet.conf", StatusMessage.RENEW_KUBELET_CLIENT,
-                        "/var/lib/kubelet/pki/kubelet-client-current.pem", StatusMessage.RENEW_KUBELET_CLIENT,
-                        "/etc/ssl/etcd/ssl/member-node1.pem", StatusMessage.RENEW_KUBESPRAY_ETCD)
+                        "/etc/kubernetes/pki/etcd/peer.crt", FindingType.RENEW_KUBEADM,
+                        "/etc/kubernetes/admin.conf", FindingType.RENEW_KUBEADM,
+                        "/etc/kubernetes/kubelet.conf", FindingType.RENEW_KUBELET_CLIENT,
+                        "/var/lib/kubelet/pki/kubelet-client-current.pem", FindingType.RENEW_KUBELET_CLIENT,
+                        "/etc/ssl/etcd/ssl/member-node1.pem", FindingType.RENEW_KUBESPRAY_ETCD)
                 .forEach((file, advice) -> assertThat(CertificateAdvice.of(new HostCertificate(
                                 file, "", HostCertificate.Purpose.CLIENT, Instant.EPOCH, Instant.EPOCH)))
                         .contains(advice));

@@ -8,9 +8,29 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StatusFindingTest {
     @ParameterizedTest
     @EnumSource(names = {"SNAPSHOTS_DAMAGED", "VOLUMES_DAMAGED", "CHANGES_LOG_DAMAGED"})
-    void damageIsAnIncident(StatusMessage message) {
-        assertThat(StatusFinding.of(StatusFinding.Severity.DEGRADED, StatusFinding.Area.BACKUPS, message)
-                        .isIncident())
+    void damageIsAnIncident(FindingType type) {
+        assertThat(StatusFinding.of(type).isIncident()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTypeHasATextAndCanBeFoundByItsCode(FindingType type) {
+        assertThat(type.message().name()).isEqualTo(type.name());
+        assertThat(FindingType.of(type.code()))
+                .get()
+                .extracting(FindingType::severity, FindingType::area, FindingType::alarm)
+                .containsExactly(type.severity(), type.area(), type.alarm());
+    }
+
+    /** A scheduled run reports its own steps, and a user watches a recovery. An outage is a guess of the diagnosis. */
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NEVER_VERIFIED", "VERIFIED_TOO_OLD", "RUN_NOT_WELL", "RECOVERY_UNFINISHED", "OUTAGE"})
+    void whatChangesTheExitCodeIsNotified(FindingType type) {
+        assertThat(type.severity() == StatusFinding.Severity.NOTE
+                        || type.isUnknown()
+                        || type.alarm().isPresent())
                 .isTrue();
     }
 }

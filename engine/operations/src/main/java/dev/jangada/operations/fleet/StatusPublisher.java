@@ -100,6 +100,26 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
     }
 
     /**
+     * Reports the backups that exist now, after an operation has changed them. Does nothing unless the repository has a status
+     * document of this cluster. Call it when the operation has released its locks.
+     *
+     * @param name the name of the cluster's backups
+     */
+    public static void refresh(Cluster cluster, Repository repository, String name) {
+        var publisher = new StatusPublisher(cluster, name, repository, cluster.clock());
+        try {
+            if (publisher
+                    .stored()
+                    .filter(document -> document.cluster().equals(name))
+                    .isPresent()) {
+                publisher.refresh();
+            }
+        } catch (Problem problem) {
+            cluster.notices().warn(FleetMessage.STATUS_NOT_SAVED, problem);
+        }
+    }
+
+    /**
      * Reports how far the recorder has come. In a shared repository, only the cluster that ran last reports, so that the recorders do not
      * keep replacing each other's documents.
      *

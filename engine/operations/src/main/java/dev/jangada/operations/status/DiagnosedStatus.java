@@ -1,6 +1,7 @@
 package dev.jangada.operations.status;
 
 import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.ExitCode;
@@ -27,12 +28,8 @@ public record DiagnosedStatus(ClusterStatus status, Diagnosis diagnosis, Optiona
         Diagnosis diagnosis = isInProcedure ? new Diagnosis(observation, List.of()) : Detectors.diagnose(observation);
         Stream<StatusFinding> outages = diagnosis.causes().stream()
                 .filter(cause -> cause.isOutage() && status.verdict() == OverallStatus.OK)
-                .map(cause -> new StatusFinding(
-                        StatusFinding.Severity.DEGRADED,
-                        StatusFinding.Area.HOSTS,
-                        Optional.empty(),
-                        new Problem(null, ExitCode.DONE, cause.headline()),
-                        Optional.empty()));
+                .map(cause ->
+                        StatusFinding.saying(FindingType.OUTAGE, new Problem(null, ExitCode.DONE, cause.headline())));
         return new DiagnosedStatus(
                 status.withFindings(
                         Stream.concat(outages, status.findings().stream()).toList()),

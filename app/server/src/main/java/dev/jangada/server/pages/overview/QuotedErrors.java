@@ -38,6 +38,6 @@ final class QuotedErrors {
         var arguments = new ArrayList<@Nullable Object>(sentence.localized().arguments());
         arguments.set(position, MissingRight.hiddenDetails());
         var hidden = new Problem(null, sentence.exitCode(), new LocalizedMessage(sentence.message(), arguments));
-        return new StatusFinding(finding.severity(), finding.area(), finding.host(), hidden, finding.next());
+        return finding.withSentence(hidden);
     }
 }

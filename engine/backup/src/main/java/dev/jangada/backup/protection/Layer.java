@@ -1,0 +1,35 @@
+package dev.jangada.backup.protection;
+
+import dev.jangada.problem.LocalizedMessage;
+
+/** A kind of protection, and a row of {@link Protection}. */
+public enum Layer {
+    OBJECTS("objects", ProtectionMessage.OBJECTS),
+    ETCD("etcd", ProtectionMessage.ETCD),
+    HOST_FILES("host-files", ProtectionMessage.HOST_FILES),
+    VOLUMES("volumes", ProtectionMessage.VOLUMES),
+    CONTINUOUS_BACKUP("continuous-backup", ProtectionMessage.CONTINUOUS_BACKUP),
+    SCHEDULE("schedule", ProtectionMessage.SCHEDULE),
+    VERIFICATION("verification", ProtectionMessage.VERIFICATION),
+    DRILL("drill", ProtectionMessage.DRILL),
+    SECOND_COPY("second-copy", ProtectionMessage.SECOND_COPY),
+    NOTIFICATIONS("notifications", ProtectionMessage.NOTIFICATIONS);
+
+    private final String code;
+    private final ProtectionMessage title;
+
+    Layer(String code, ProtectionMessage title) {
+        this.code = code;
+        this.title = title;
+    }
+
+    /** The stable name in JSON and metrics. */
+    public String code() {
+        return code;
+    }
+
+    /** The name for people. */
+    public LocalizedMessage title() {
+        return LocalizedMessage.of(title);
+    }
+}
