@@ -16,7 +16,8 @@ clusters: {}
 #    # A cron expression. Default: a minute of the night that depends on the name.
 #    schedule: ""
 #    suspend: false
-#    # Also records every change. Requires settings.cluster.etcd.
+#    # Also records every change. Requires settings.cluster.etcd. To stop recording, set it to false:
+#    # without the value, a recorder that has run before counts as failing.
 #    recorder: false
 #    # An existing PVC that keeps the state between runs. Without it, every step is due in every run.
 #    stateClaim: ""

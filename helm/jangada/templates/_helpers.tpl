@@ -35,6 +35,9 @@ jangada.dev/cluster: {{ . | quote }}
 {{- if not $cluster.local }}
 {{- $_ := set $defaults "cluster" (dict "kubeconfig" "kubeconfig") }}
 {{- end }}
+{{- if hasKey $cluster "recorder" }}
+{{- $_ := set $defaults.schedule "expectRecorder" (ternary "always" "never" $cluster.recorder) }}
+{{- end }}
 {{- $settings := mergeOverwrite (deepCopy .root.Values.settings) (deepCopy $cluster.settings) }}
 {{- range $setting, $value := dict "calendar" (printf "clusters.%s.schedule" .name) "timeout" "timeoutMinutes" }}
 {{- if dig "schedule" $setting "" $settings }}

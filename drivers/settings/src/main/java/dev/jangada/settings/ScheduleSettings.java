@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param retryUnreachable how long a run tries again if a server does not answer; empty if that depends on what started
  *     the run
  * @param timeout the longest duration of a run
+ * @param expectsRecorder whether a recorder should be running; empty if the repository decides
  */
 public record ScheduleSettings(
         String calendar,
@@ -27,4 +28,5 @@ public record ScheduleSettings(
         Cadence prune,
         Duration retryLock,
         Optional<Duration> retryUnreachable,
-        Duration timeout) {}
+        Duration timeout,
+        Optional<Boolean> expectsRecorder) {}

@@ -200,7 +200,8 @@ final class SettingValues {
                 cadence(SCHEDULE_PRUNE),
                 span(SCHEDULE_RETRY_LOCK),
                 as(SCHEDULE_RETRY_UNREACHABLE, Duration.class),
-                span(SCHEDULE_TIMEOUT));
+                span(SCHEDULE_TIMEOUT),
+                as(Setting.SCHEDULE_EXPECT_RECORDER, Boolean.class));
     }
 
     private DrillSettings drill() {

@@ -105,7 +105,8 @@ class SettingsFileTest {
                         Cadence.NEVER,
                         Duration.ofHours(1),
                         Optional.of(Duration.ZERO),
-                        Duration.ofHours(20)));
+                        Duration.ofHours(20),
+                        Optional.empty()));
         assertThat(settings.metricsTextfile()).contains(folder.resolve("m.prom"));
         assertThat(settings.onFailure()).containsExactly("notify", "--loud");
     }

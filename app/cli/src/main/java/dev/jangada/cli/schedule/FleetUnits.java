@@ -7,10 +7,9 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetSchedule;
-import dev.jangada.operations.record.RecordChanges;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -54,20 +53,23 @@ record FleetUnits(Jangada jangada, Fleet fleet) {
      */
     void remove(Systemd systemd, FleetMember member, boolean onlyRecorder) {
         String recorder = RecorderUnit.file(FleetSchedule.unitName(member));
-        if (systemd.has(recorder)) {
+        boolean hasRecorder = systemd.has(recorder);
+        if (hasRecorder) {
             systemd.removeRecorder(recorder);
             jangada.terminal().say(ScheduleCommandMessage.REMOVED, recorder);
-            try {
-                RecordChanges.deleteMetrics(jangada.globals().clusterOf(member));
-            } catch (IOException | Problem withoutSettings) {
-                jangada.terminal()
-                        .detail(ScheduleCommandMessage.MEMBER_FAILED, member.name(), withoutSettings.getMessage());
-            }
         }
         String name = UnitFiles.name(FleetSchedule.unitName(member));
         if (!onlyRecorder && (systemd.has(name + ".timer") || systemd.has(name + ".service"))) {
             systemd.remove(name);
             jangada.terminal().say(ScheduleCommandMessage.REMOVED, name + ".timer");
+        }
+        if (hasRecorder && Files.exists(member.settingsFile())) {
+            try {
+                new ContinuousBackup(jangada.selecting(member)).switchOff(true);
+            } catch (Problem problem) {
+                // The status of that cluster reports the recorder until this is repeated.
+                jangada.terminal().warn(ScheduleCommandMessage.MEMBER_FAILED, member.name(), problem);
+            }
         }
     }
 }

@@ -137,6 +137,7 @@ final class ScheduleInstallCommand implements Callable<Integer> {
         }
         recorder.ifPresent(unit -> {
             systemd.get().install(unit);
+            new ContinuousBackup(one).switchOn();
             terminal.say(
                     ScheduleCommandMessage.RECORDER_INSTALLED,
                     unit.file(),

@@ -2,7 +2,13 @@ package dev.jangada.cli.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.cli.CliResult;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +99,30 @@ class ClusterScheduleTest {
                     assertThat(ran.err()).contains("cluster.etcd.endpoints");
                     assertThat(ran.out()).isEmpty();
                 });
+    }
+
+    @Test
+    void continuousBackupIsSwitchedOffWithoutUnits() throws IOException {
+        Path settings = Files.writeString(
+                folder.resolve("jangada.yaml"), "{cluster: {name: c}, repository: {url: r, passwordFile: p}}");
+        Files.writeString(folder.resolve("p"), "a passphrase");
+        String[] remove = {"schedule", "remove", "--user", "--continuous", "--config", settings.toString()};
+        assertThat(CliResult.jangada(remove).err()).contains("could not be switched off");
+
+        try (Repository repository = Repository.init(
+                        new LocalBackend(folder.resolve("r")),
+                        "a passphrase".toCharArray(),
+                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                .repository()) {
+            RecorderSwitch.switchOn(repository, "c");
+
+            CliResult removed = CliResult.jangada(remove);
+
+            assertThat(removed.code()).as(removed.err()).isZero();
+            assertThat(removed.out()).contains("is switched off");
+            assertThat(RecorderSwitch.of(ChangeLog.open(repository, "c"))).isEqualTo(RecorderSwitch.OFF);
+            assertThat(CliResult.jangada(remove).code()).isEqualTo(1);
+        }
     }
 
     private static CliResult install(Path settings, String... more) {

@@ -186,7 +186,8 @@ class NightTest {
                 usual.prune(),
                 usual.retryLock(),
                 usual.retryUnreachable(),
-                usual.timeout());
+                usual.timeout(),
+                usual.expectsRecorder());
         var list = new BackupList(
                 "here", List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)), List.of(), 0, Optional.empty());
         assertThat(Night.of(list, RECIFE, TODAY, weekly, Settings.DEFAULT.retention()))

@@ -117,6 +117,7 @@ public enum Setting implements Message {
     SCHEDULE_RETRY_LOCK("schedule.retryLock", ValueType.TIME_SPAN_OR_NONE, "2h", "1h"),
     SCHEDULE_RETRY_UNREACHABLE("schedule.retryUnreachable", ValueType.TIME_SPAN_OR_NONE, "30min"),
     SCHEDULE_TIMEOUT("schedule.timeout", ValueType.TIME_SPAN, "6h", "20h"),
+    SCHEDULE_EXPECT_RECORDER("schedule.expectRecorder", ValueType.ALWAYS_OR_NEVER, "always"),
 
     DRILL("drill", ValueType.FEATURE),
     DRILL_EVERY("drill.every", ValueType.CADENCE, "1d", "7d"),

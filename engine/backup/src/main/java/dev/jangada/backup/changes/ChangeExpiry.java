@@ -1,5 +1,10 @@
 package dev.jangada.backup.changes;
 
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -15,16 +20,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What retention does with the change log of a cluster. Planning changes nothing.
  *
  * @param bases the backups that must stay, so that the remaining changes can be restored
+ * @param held the base of the last recorded moments, if they stay beyond their age because the recorder is dead but not switched off
  * @param cuts the new beginning of each timeline that loses changes
  * @param superseded the snapshots of the log that are no longer needed
  * @param staying the snapshots of the log that must still exist when those are removed
  */
-public record ChangeExpiry(String cluster, Set<Id> bases, List<Point> cuts, List<Id> superseded, List<Id> staying) {
+public record ChangeExpiry(
+        String cluster, Set<Id> bases, Optional<Id> held, List<Point> cuts, List<Id> superseded, List<Id> staying) {
 
     /** Readers fall back to an older snapshot if the newest is damaged. */
     private static final int SNAPSHOTS_KEPT = 3;
@@ -39,19 +47,41 @@ public record ChangeExpiry(String cluster, Set<Id> bases, List<Point> cuts, List
     /**
      * Plans to keep every moment since a time. That needs the newest backup before it, with all later changes. One backup of each later
      * day is kept too, because the log can only be shortened up to a backup.
+     *
+     * <p>Unless the recorder was switched off, its last moment stays whatever its age, with one backup and the changes since then.
      */
     public static ChangeExpiry plan(Repository repository, String cluster, Instant keepSince) {
         ChangeLog log = ChangeLog.open(repository, cluster);
         var bases = new HashSet<Id>();
         var cuts = new ArrayList<Point>();
+        var evidence = new EvidenceIndex(
+                EvidenceStore.list(log.snapshots(), Optional.of(cluster)),
+                TrustedTime.at(log.clock().instant()));
+        Predicate<Backup> hasNotFailed =
+                backup -> evidence.verification(backup).map(EvidenceEntry::good).orElse(true);
+        Optional<Point> last = lastRestorable(log)
+                .filter(end -> end.time().isBefore(keepSince) && RecorderSwitch.of(log) == RecorderSwitch.ON);
+        Optional<Id> held = Optional.empty();
         for (Timeline timeline : log.timelines()) {
             Optional<Point> cut = Optional.empty();
             for (Span span : timeline.spans()) {
+                var end = new Point(timeline.id(), span.last(), span.until());
+                if (last.equals(Optional.of(end))) {
+                    // The recorder's own backup may be dated just after the end.
+                    List<BaseBackup> base = needed(log.bases(timeline, span).toList(), Instant.MAX, hasNotFailed)
+                            .subList(0, 1);
+                    held = Optional.of(base.getFirst().backup().id());
+                    bases.add(held.get());
+                    Optional<Point> earlier = cut;
+                    cut = cutIn(log, timeline.id(), span, base, span.until()).or(() -> earlier);
+                    // A cut at a later span would remove this one too.
+                    break;
+                }
                 if (span.until().isBefore(keepSince)) {
-                    cut = Optional.of(new Point(timeline.id(), span.last(), span.until()));
+                    cut = Optional.of(end);
                     continue;
                 }
-                List<BaseBackup> needed = needed(log.bases(timeline, span).toList(), keepSince);
+                List<BaseBackup> needed = needed(log.bases(timeline, span).toList(), keepSince, hasNotFailed);
                 needed.forEach(base -> bases.add(base.backup().id()));
                 if (span.from().isBefore(keepSince)) {
                     Optional<Point> earlier = cut;
@@ -70,7 +100,16 @@ public record ChangeExpiry(String cluster, Set<Id> bases, List<Point> cuts, List
             kept = snapshots.size();
         }
         return new ChangeExpiry(
-                cluster, bases, cuts, snapshots.subList(kept, snapshots.size()), snapshots.subList(0, kept));
+                cluster, bases, held, cuts, snapshots.subList(kept, snapshots.size()), snapshots.subList(0, kept));
+    }
+
+    /** The end of the last span that has a backup, preferably in the live timeline. */
+    private static Optional<Point> lastRestorable(ChangeLog log) {
+        return Stream.concat(log.live().stream(), log.timelines().reversed().stream())
+                .flatMap(timeline -> timeline.spans().reversed().stream()
+                        .filter(span -> log.bases(timeline, span).findAny().isPresent())
+                        .map(span -> new Point(timeline.id(), span.last(), span.until())))
+                .findFirst();
     }
 
     private static boolean hasLoss(Repository repository, List<ChangesSnapshot> generations) {
@@ -78,9 +117,11 @@ public record ChangeExpiry(String cluster, Set<Id> bases, List<Point> cuts, List
         return new Salvage(repository, newest).loss().isPresent();
     }
 
-    /** The backups to keep of those in a span, oldest first. Objects can be read only from those that have all of them. */
-    private static List<BaseBackup> needed(List<BaseBackup> oldestFirst, Instant keepSince) {
-        Predicate<BaseBackup> isWhole = base -> base.backup().hasAllObjects();
+    /** The backups to keep of those in a span, oldest first. Objects can be read only from those that have all of them, and one
+     * that has failed its verification does not replace an earlier one. */
+    private static List<BaseBackup> needed(
+            List<BaseBackup> oldestFirst, Instant keepSince, Predicate<Backup> hasNotFailed) {
+        Predicate<BaseBackup> isWhole = base -> base.backup().hasAllObjects() && hasNotFailed.test(base.backup());
         List<BaseBackup> before = oldestFirst.stream()
                 .filter(base -> !base.backup().time().isAfter(keepSince))
                 .toList()
@@ -88,6 +129,12 @@ public record ChangeExpiry(String cluster, Set<Id> bases, List<Point> cuts, List
         int first = before.stream()
                 .filter(isWhole)
                 .findFirst()
+                .or(() -> before.stream()
+                        .filter(base -> hasNotFailed.test(base.backup()))
+                        .findFirst())
+                .or(() -> before.stream()
+                        .filter(base -> base.backup().hasAllObjects())
+                        .findFirst())
                 .or(() -> before.stream().findFirst())
                 .map(oldestFirst::indexOf)
                 .orElse(0);

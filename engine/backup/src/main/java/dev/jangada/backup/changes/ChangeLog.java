@@ -28,12 +28,14 @@ import java.util.stream.Stream;
 public final class ChangeLog {
 
     private final Catalog catalog;
+    private final String cluster;
     private final List<Timeline> timelines = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     private final BaseBackups bases;
 
     private ChangeLog(Catalog catalog, String cluster) {
         this.catalog = catalog;
+        this.cluster = cluster;
         warnings.addAll(catalog.damage());
         var entries = new HashMap<>(catalog.folded().index().timelines());
         catalog.unfolded().values().forEach(files -> addRecent(files, entries));
@@ -132,6 +134,17 @@ public final class ChangeLog {
     /** Returns the clock of the log's repository. */
     public Clock clock() {
         return catalog.repository().clock();
+    }
+
+    String cluster() {
+        return cluster;
+    }
+
+    /** Returns the newest point up to which retention has removed changes; empty if none have expired. */
+    public Optional<Point> expiredUpTo() {
+        return catalog.folded().index().timelines().values().stream()
+                .flatMap(entry -> entry.expired().stream())
+                .max(Comparator.comparing(Point::time));
     }
 
     /** Returns the snapshots of all kinds that the repository had when the log was opened. */

@@ -51,6 +51,10 @@ public final class ChangeLogCopy {
         FoldedCopy.run(source, target, cluster, warn);
         ChangeLog copied = ChangeLog.open(target, cluster);
         deleteFolded(copies, cluster, copied.catalog().folded().index(), warn);
+        if (RecorderSwitch.of(log) == RecorderSwitch.OFF) {
+            // Otherwise the target would wait for more changes, and keep the last ones for ever.
+            RecorderSwitch.switchOff(copied);
+        }
         return copied.storedUpTo();
     }
 

@@ -17,5 +17,6 @@ public enum MomentMessage implements Message {
     SEPARATE_EVENTS,
     CHANGES_UNREADABLE,
     HISTORY_GAP,
-    APPROXIMATE_TIME
+    APPROXIMATE_TIME,
+    EXPIRED
 }

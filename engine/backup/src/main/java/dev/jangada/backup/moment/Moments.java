@@ -326,10 +326,21 @@ public final class Moments {
         return new Problem(
                 // Released: the exit code for a revision that a named backup does not have.
                 only.isPresent() && position instanceof Long ? ExitCode.FAILED : ExitCode.USAGE,
-                log.timelines().isEmpty() ? MomentMessage.NOT_RECORDED : MomentMessage.NOT_COVERED,
+                whyNotCovered(position),
                 asked,
                 nearest.size() + (offersNow ? 1 : 0),
                 list(nearest, offersNow ? now : ""));
+    }
+
+    private MomentMessage whyNotCovered(Object position) {
+        Optional<Point> expired = log.expiredUpTo();
+        if (expired.isEmpty()) {
+            return log.timelines().isEmpty() ? MomentMessage.NOT_RECORDED : MomentMessage.NOT_COVERED;
+        }
+        boolean hasExpired = position instanceof Instant time
+                ? !time.isAfter(expired.get().time())
+                : (Long) position <= expired.get().revision();
+        return hasExpired ? MomentMessage.EXPIRED : MomentMessage.NOT_COVERED;
     }
 
     private Problem noEtcdBackup() {

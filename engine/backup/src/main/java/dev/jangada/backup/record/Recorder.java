@@ -3,6 +3,7 @@ package dev.jangada.backup.record;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.problem.ExitCode;
@@ -59,6 +60,12 @@ public final class Recorder {
         this.listener = listener;
         this.writer =
                 ChangeWriter.open(repository, request.cluster(), request.spool(), ChangeWriter.DEFAULT_SPOOL_BYTES);
+        try {
+            RecorderSwitch.switchOn(repository, request.cluster());
+        } catch (Problem problem) {
+            // The first stored change switches it on too.
+            listener.warn(new Problem(problem, ExitCode.DONE, RecorderMessage.RECORDER_STORE_FAILED, problem));
+        }
         var backups = new Backups(repository, request.clock());
         var recording = new Recording(writer, listener);
         this.follower = new EtcdFollower(request, recording, new ClusterGuard(backups, request.cluster()), listener);

@@ -3,6 +3,7 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.changes.ChangeGap;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.evidence.EvidenceEntry;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param withoutBackupSince the start of the newest changes, if no backup leads to them
  * @param proof the newest check of the changes against a backup
  * @param damage what could not be read
+ * @param isOff whether the user has switched the recorder off
  */
 public record RecorderStatus(
         Point storedUpTo,
@@ -30,7 +32,8 @@ public record RecorderStatus(
         List<Gap> gaps,
         Optional<Instant> withoutBackupSince,
         Optional<EvidenceEntry> proof,
-        List<Problem> damage) {
+        List<Problem> damage,
+        boolean isOff) {
 
     /** A recorder that has stored nothing for longer counts as switched off. A weekend is shorter. */
     public static final Duration STOPPED_AFTER = Duration.ofDays(3);
@@ -41,6 +44,16 @@ public record RecorderStatus(
      * @param reason a stable code: that of a {@link ChangeGap}, or {@code new-timeline}
      */
     public record Gap(Instant from, Instant until, String reason) {}
+
+    public RecorderStatus(
+            Point storedUpTo,
+            Optional<Instant> restorableFrom,
+            List<Gap> gaps,
+            Optional<Instant> withoutBackupSince,
+            Optional<EvidenceEntry> proof,
+            List<Problem> damage) {
+        this(storedUpTo, restorableFrom, gaps, withoutBackupSince, proof, damage, false);
+    }
 
     public RecorderStatus {
         gaps = List.copyOf(gaps);
@@ -69,8 +82,14 @@ public record RecorderStatus(
                             ? Optional.empty()
                             : Optional.of(live.spans().getLast().from()),
                     proof,
-                    log.warnings());
+                    log.warnings(),
+                    RecorderSwitch.of(log) == RecorderSwitch.OFF);
         });
+    }
+
+    /** Whether a recorder is expected, although the repository has none of its changes. */
+    static boolean isMissing(ChangeLog log) {
+        return log.live().isEmpty() && RecorderSwitch.of(log) == RecorderSwitch.ON;
     }
 
     private static String reason(ChangeLog log, Point end) {
@@ -86,8 +105,8 @@ public record RecorderStatus(
         return storedUpTo.time().isBefore(now.minus(RecorderState.MAX_DELAY));
     }
 
-    /** Whether they end so long ago that the recorder was probably removed on purpose. */
+    /** The same as {@link #isOff}. */
     public boolean isStopped(Instant now) {
-        return storedUpTo.time().isBefore(now.minus(STOPPED_AFTER));
+        return isOff;
     }
 }

@@ -96,6 +96,7 @@ class ChangeExpiryTest {
         recording.files(5).fold();
         recording.files(8);
         recording.backup(9, timeOf(3 * MINUTES_PER_DAY), Recording.ETCD);
+        RecorderSwitch.switchOff(recording.log());
 
         assertThat(forget(KEEP_ONE, 3 * MINUTES_PER_DAY).isEmpty())
                 .as("without an age for changes")
@@ -110,6 +111,48 @@ class ChangeExpiryTest {
         recording.writer.confirm(timeOf(3 * MINUTES_PER_DAY));
         recording.files(10).fold();
         assertThat(recording.read(8, 10)).isEqualTo(Recording.history(8, 10));
+    }
+
+    @Test
+    void theLastMomentsOfADeadRecorderStayWithOneBackupUntilItIsSwitchedOff() {
+        recording.backup(1);
+        Backup base = recording.backup(5);
+        recording.files(8).fold();
+        for (long day = 3; day <= 6; day++) {
+            recording.backup(100 + day, timeOf(day * MINUTES_PER_DAY), Recording.ETCD);
+            forget(TWO_DAYS, day * MINUTES_PER_DAY);
+        }
+
+        assertThat(backupRevisions()).containsExactly(5L, 106L);
+        assertThat(recording.log().windows())
+                .singleElement()
+                .satisfies(window -> assertThat(window.base().backup()).isEqualTo(base));
+        assertThat(recording.read(5, 8)).isEqualTo(Recording.history(5, 8));
+        ChangeExpiry plan = ChangeExpiry.plan(recording.repository, CLUSTER, timeOf(MINUTES_PER_DAY));
+        assertThat(plan.held()).contains(base.id());
+        assertThat(plan.cuts()).isEmpty();
+
+        RecorderSwitch.switchOff(recording.log());
+        forget(TWO_DAYS, 6 * MINUTES_PER_DAY);
+
+        assertThat(backupRevisions()).containsExactly(106L);
+        assertThat(recording.log().timelines()).isEmpty();
+        assertThat(recording.log().expiredUpTo()).contains(new Point(recording.timeline, 8, timeOf(8)));
+    }
+
+    @Test
+    void aRecorderThatDiedBeforeItsBackupKeepsTheMomentsBeforeTheGap() {
+        Backup base = recording.backup(1);
+        recording.files(4);
+        recording.writer.skipTo(20, timeOf(20), ChangeGap.COMPACTED);
+        recording.files(22).fold();
+        recording.backup(100, timeOf(9 * MINUTES_PER_DAY), Recording.ETCD);
+
+        forget(TWO_DAYS, 9 * MINUTES_PER_DAY);
+
+        assertThat(recording.log().base(new Point(recording.timeline, 4, timeOf(4))))
+                .contains(new BaseBackup(base, 1));
+        assertThat(recording.read(1, 4)).isEqualTo(Recording.history(1, 4));
     }
 
     @Test
@@ -152,6 +195,7 @@ class ChangeExpiryTest {
             copy.run();
             assertThat(target.snapshots().all()).containsOnlyKeys(snapshots);
 
+            RecorderSwitch.switchOff(copied);
             ChangeExpiry.plan(target, CLUSTER, timeOf(100)).applyCuts(target);
             recording.files(18).fold();
             copy.run();
@@ -161,6 +205,7 @@ class ChangeExpiryTest {
             assertThat(Recording.all(copied.read(recording.timeline, 14, 18, ChangeFilter.ALL)))
                     .isEqualTo(Recording.history(14, 18));
 
+            RecorderSwitch.switchOff(recording.log());
             ChangeExpiry.plan(recording.repository, CLUSTER, timeOf(100)).applyCuts(recording.repository);
             copy.run();
             assertThat(ChangeLog.open(target, CLUSTER).at(16)).hasSize(1);

@@ -23,11 +23,11 @@ final class RecorderFindingsTest {
     }
 
     @Test
-    void aSilentRecorderIsBehindAndLaterSwitchedOff() {
+    void aSilentRecorderStaysBehind() {
         assertThat(codes(Duration.ofSeconds(70), List.of(), Optional.empty())).isEmpty();
         assertThat(codes(Duration.ofMinutes(3), List.of(), Optional.empty()))
                 .containsExactly("DEGRADED recorder-behind");
-        assertThat(codes(Duration.ofDays(4), List.of(), Optional.empty())).containsExactly("NOTE recorder-stopped");
+        assertThat(codes(Duration.ofDays(4), List.of(), Optional.empty())).containsExactly("DEGRADED recorder-behind");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.record.Recorder;
 import dev.jangada.backup.record.RecorderListener;
-import dev.jangada.backup.record.RecorderMetrics;
 import dev.jangada.backup.record.RecorderRequest;
 import dev.jangada.backup.record.RecorderRequest.Connection;
 import dev.jangada.backup.schedule.RunLock;
@@ -25,7 +24,6 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -63,14 +61,6 @@ public final class RecordChanges {
             throw withoutEtcd();
         }
         return new RecordChanges(cluster, cluster.backups().requireClusterName(), endpoints);
-    }
-
-    /** Deletes the metrics of a recorder that was removed on purpose, so that no alert about it fires. */
-    public static void deleteMetrics(Cluster cluster) throws IOException {
-        Optional<Path> textfile = cluster.settings().metricsTextfile();
-        if (textfile.isPresent()) {
-            Files.deleteIfExists(RecorderMetrics.file(textfile.get()));
-        }
     }
 
     private static Problem withoutEtcd() {

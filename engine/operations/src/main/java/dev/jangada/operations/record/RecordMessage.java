@@ -6,5 +6,6 @@ import dev.jangada.problem.Message;
 public enum RecordMessage implements Message {
     RECORDER_NEEDS_ETCD,
     RECORDER_STATE_UNWRITABLE,
-    RECORDER_RUNS_ALREADY
+    RECORDER_RUNS_ALREADY,
+    RECORDER_METRICS_STAY
 }
