@@ -84,8 +84,6 @@ enum BackupCommandMessage implements Message {
     EXPORTED_TAR,
     EXPORTED_DUMP,
     FORGET_IDS_OR_POLICY,
-    FORGET_WHAT,
-    FORGET_OTHER_CLUSTER,
     FORGET_ASK,
     FORGET_WITH_CHANGES_ASK,
     PLAN_KEEP,

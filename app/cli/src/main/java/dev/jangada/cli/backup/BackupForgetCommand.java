@@ -1,12 +1,8 @@
 package dev.jangada.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.BackupForgetter;
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeExpiry;
-import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangesMessage;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -16,30 +12,25 @@ import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
-import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.evidence.RetentionOptions;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
-import dev.jangada.operations.backup.ConfiguredRetention;
+import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,46 +73,53 @@ final class BackupForgetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        RetentionPolicy policy = keep.policy();
+        if (!ids.isEmpty() && !policy.isEmpty()) {
+            throw new Problem(ExitCode.USAGE, BackupCommandMessage.FORGET_IDS_OR_POLICY);
+        }
+        ForgetBackups.Request request =
+                ids.isEmpty() ? ForgetBackups.Request.byPolicy(policy) : ForgetBackups.Request.byIds(ids);
         try (Repository repository = use.open(jangada)) {
-            var forgetting = new BackupForgetter(repository);
-            var volumeForgetter = new VolumeForgetter(repository);
-            Plans plans = plan(forgetting, volumeForgetter, new Backups(repository));
-            RetentionPlan plan = plans.backups();
-            VolumeRemoval volumes = plans.volumes();
+            ForgetBackups forget = ForgetBackups.plan(
+                    use.cluster(jangada),
+                    repository,
+                    request.withAllClusters(allClusters).withForce(force));
             if (output.isJson()) {
-                json(plan, volumes);
+                json(forget.backups(), forget.volumes());
             } else {
-                text(plans);
+                text(forget);
             }
-            if (!dryRun && !(plan.isEmpty() && volumes.removed().isEmpty())) {
-                // Old evidence is removed without a question: the reports of its months have been written.
-                if (!volumes.removed().isEmpty()) {
-                    Confirmation.require(
-                            jangada,
-                            VolumeDataMessage.FORGET_VOLUMES_ASK,
-                            volumes.removed().size(),
-                            plan.removed().size(),
-                            plan.expiresChanges() ? 1 : 0);
-                } else if (!plan.removed().isEmpty()) {
-                    Confirmation.require(
-                            jangada,
-                            plan.expiresChanges()
-                                    ? BackupCommandMessage.FORGET_WITH_CHANGES_ASK
-                                    : BackupCommandMessage.FORGET_ASK,
-                            plan.removed().size());
-                } else if (plan.expiresChanges()) {
-                    Confirmation.require(jangada, ChangesMessage.CHANGES_EXPIRE_ASK);
-                }
-                // Volumes first: if they are locked, the same command can be repeated.
-                volumeForgetter.execute(volumes).forEach(jangada.terminal()::warn);
-                Optional<Problem> lock = forgetting.execute(plan);
+            if (!dryRun && !forget.isEmpty()) {
+                confirm(forget.backups(), forget.volumes());
+                ForgetBackups.Result result = forget.run();
                 if (!output.isJson()) {
-                    done(plan, volumes.removed().size());
+                    done(result.backups(), result.volumes().removed().size());
                 }
-                lock.ifPresent(jangada.terminal()::warn);
+                result.warnings().forEach(jangada.terminal()::warn);
             }
         }
         return ExitCode.DONE.code();
+    }
+
+    /** Old evidence is removed without a question: the reports of its months have been written. */
+    private void confirm(RetentionPlan plan, VolumeRemoval volumes) {
+        if (!volumes.removed().isEmpty()) {
+            Confirmation.require(
+                    jangada,
+                    VolumeDataMessage.FORGET_VOLUMES_ASK,
+                    volumes.removed().size(),
+                    plan.removed().size(),
+                    plan.expiresChanges() ? 1 : 0);
+        } else if (!plan.removed().isEmpty()) {
+            Confirmation.require(
+                    jangada,
+                    plan.expiresChanges()
+                            ? BackupCommandMessage.FORGET_WITH_CHANGES_ASK
+                            : BackupCommandMessage.FORGET_ASK,
+                    plan.removed().size());
+        } else if (plan.expiresChanges()) {
+            Confirmation.require(jangada, ChangesMessage.CHANGES_EXPIRE_ASK);
+        }
     }
 
     private void done(RetentionPlan plan, int volumes) {
@@ -144,62 +142,8 @@ final class BackupForgetCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * What is removed.
-     *
-     * @param isNamed whether the user has named a volume backup, or the backup that it belongs to
-     */
-    private record Plans(RetentionPlan backups, VolumeRemoval volumes, Predicate<VolumeBackup> isNamed) {}
-
-    private Plans plan(BackupForgetter forgetting, VolumeForgetter volumes, Backups backups) {
-        Instant now = Instant.now();
-        RetentionPolicy policy = keep.policy();
-        if (!ids.isEmpty()) {
-            if (!policy.isEmpty()) {
-                throw new Problem(ExitCode.USAGE, BackupCommandMessage.FORGET_IDS_OR_POLICY);
-            }
-            var named = new ArrayList<Backup>();
-            var namedVolumes = new ArrayList<VolumeBackup>();
-            Optional<String> own = use.cluster(jangada).name().filter(_ -> !allClusters);
-            ids.forEach(id ->
-                    volumes.find(id, own).ifPresentOrElse(namedVolumes::add, () -> named.add(ours(backups, id))));
-            return new Plans(
-                    forgetting.plan(named, force, now),
-                    volumes.plan(named, namedVolumes, force, now),
-                    volume -> namedVolumes.contains(volume) || named.stream().anyMatch(volume.origin()::belongsTo));
-        }
-        if (policy.isEmpty()) {
-            policy = ConfiguredRetention.of(jangada.globals().settings().retention());
-        }
-        if (policy.isEmpty() && ChangeLog.clusters(backups.repository()).isEmpty()) {
-            throw new Problem(ExitCode.USAGE, BackupCommandMessage.FORGET_WHAT);
-        }
-        Optional<String> whose =
-                allClusters ? Optional.empty() : use.cluster(jangada).backups().clusterIn(backups);
-        RetentionPlan plan = forgetting.plan(policy, whose, now);
-        return new Plans(plan, volumes.plan(policy, whose, plan.removedIds(), now), _ -> false);
-    }
-
-    /** Refuses backups of other clusters, whose IDs may have been copied by mistake from a list of all clusters. */
-    private Backup ours(Backups backups, String id) {
-        Backup backup = use.find(jangada, backups, id, allClusters);
-        use.cluster(jangada)
-                .name()
-                .filter(cluster -> !allClusters && !cluster.equals(backup.cluster()))
-                .ifPresent(cluster -> {
-                    throw new Problem(
-                            ExitCode.REFUSED,
-                            BackupCommandMessage.FORGET_OTHER_CLUSTER,
-                            backup.id().brief(),
-                            backup.cluster(),
-                            cluster,
-                            ShellWords.of(List.of(backup.cluster())));
-                });
-        return backup;
-    }
-
-    private void text(Plans plans) {
-        RetentionPlan plan = plans.backups();
+    private void text(ForgetBackups forget) {
+        RetentionPlan plan = forget.backups();
         Terminal terminal = jangada.terminal();
         for (RetentionPlan.Kept kept : plan.kept()) {
             boolean isUnnamed = kept.reasons().equals(List.of(KeepReason.Safety.NOT_NAMED));
@@ -214,8 +158,8 @@ final class BackupForgetCommand implements Callable<Integer> {
                     BackupCommandMessage.PLAN_EVIDENCE, plan.removedEvidence().size());
         }
         plan.changes().forEach(log -> log.describe().forEach(line -> terminal.paragraph(terminal.text(line))));
-        volumes(plans);
-        if (plan.isEmpty() && plans.volumes().removed().isEmpty()) {
+        volumes(forget);
+        if (forget.isEmpty()) {
             terminal.say(BackupCommandMessage.NOTHING_TO_FORGET);
         } else if (dryRun) {
             terminal.say(BackupCommandMessage.FORGET_DRY_RUN);
@@ -223,15 +167,17 @@ final class BackupForgetCommand implements Callable<Integer> {
     }
 
     /** One line for each volume. */
-    private void volumes(Plans plans) {
+    private void volumes(ForgetBackups forget) {
         Terminal terminal = jangada.terminal();
-        Map<VolumeName, Long> kept = count(plans.volumes().kept());
-        count(plans.volumes().removed())
+        Map<VolumeName, Long> kept = count(forget.volumes().kept());
+        count(forget.volumes().removed())
                 .forEach((name, removed) ->
                         terminal.say(VolumeDataMessage.PLAN_VOLUMES, removed, name, kept.getOrDefault(name, 0L)));
-        plans.volumes().kept().stream()
-                .filter(plans.isNamed())
-                .forEach(volume -> terminal.say(VolumeDataMessage.PLAN_LAST_KEPT, volume.name()));
+        forget.sparedVolumes()
+                .forEach(volume -> terminal.say(
+                        forget.isNeeded(volume) ? VolumeDataMessage.PLAN_NEEDED_KEPT : VolumeDataMessage.PLAN_LAST_KEPT,
+                        volume.name(),
+                        volume.id().brief()));
     }
 
     private static Map<VolumeName, Long> count(List<VolumeBackup> volumes) {

@@ -1,6 +1,5 @@
 package dev.jangada.operations.schedule;
 
-import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.create.CreateProgress;
@@ -23,19 +22,23 @@ import dev.jangada.operations.backup.ConfiguredRetention;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PruneResult;
 import dev.jangada.settings.ScheduleSettings;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -263,20 +266,22 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private Done forgetNow(RetentionPolicy policy) {
-        var forgetter = new BackupForgetter(repository());
-        RetentionPlan plan = forgetter.plan(
-                policy,
-                Optional.of(name),
-                request.clock().instant(),
-                Optional.ofNullable(newBackup).map(Backup::id).stream().collect(Collectors.toSet()));
-        Optional<Problem> lock = forgetter.execute(plan);
-        return new Done(
-                Map.of(
-                        "kept", (long) plan.kept().size(),
-                        "removed", (long) plan.removed().size(),
-                        "removedEvidence", (long) plan.removedEvidence().size()),
-                Optional.empty(),
-                lock.stream().toList());
+        Set<Id> made = newBackup().map(Backup::id).stream().collect(Collectors.toSet());
+        ForgetBackups.Result result = ForgetBackups.plan(
+                        cluster.withName(Optional.of(name)),
+                        repository(),
+                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.WITHOUT_VOLUMES, made))
+                .run();
+        RetentionPlan plan = result.backups();
+        var numbers = new HashMap<>(Map.of(
+                "kept",
+                (long) plan.kept().size(),
+                "removed",
+                (long) plan.removed().size(),
+                "removedEvidence",
+                (long) plan.removedEvidence().size()));
+        result.changesSince().ifPresent(since -> numbers.put("changesSince", since.getEpochSecond()));
+        return new Done(numbers, Optional.empty(), result.warnings());
     }
 
     static Done notForgotten(Optional<Problem> why) {

@@ -10,14 +10,13 @@ import dev.jangada.backup.schedule.Step;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
+import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.settings.ScheduleSettings;
 import dev.jangada.settings.table.Cadence;
-import dev.jangada.volumes.maintenance.VolumeForgetter;
-import dev.jangada.volumes.maintenance.VolumeRemoval;
 import dev.jangada.volumes.maintenance.VolumeVerifier;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,13 +69,16 @@ record VolumeUpkeep(
         if (clockAhead.isPresent()) {
             return NightlySteps.notForgotten(clockAhead);
         }
-        var forgetter = new VolumeForgetter(repository.get());
-        VolumeRemoval plan = forgetter.plan(policy, Optional.of(name), Set.of(), clock.instant());
+        ForgetBackups.Result result = ForgetBackups.plan(
+                        cluster.withName(Optional.of(name)),
+                        repository.get(),
+                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ONLY_VOLUMES, Set.of()))
+                .run();
         return new Done(
-                Map.of("kept", (long) plan.kept().size(), "removed", (long)
-                        plan.removed().size()),
+                Map.of("kept", (long) result.volumes().kept().size(), "removed", (long)
+                        result.volumes().removed().size()),
                 Optional.empty(),
-                forgetter.execute(plan));
+                result.warnings());
     }
 
     private Done prune() {

@@ -1,18 +1,20 @@
 package dev.jangada.volumes.maintenance;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.RetentionPolicy;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,47 +24,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Removes volume backups in two steps: a plan, then its execution. Their data stays until the volume repository is pruned. */
-public final class VolumeForgetter {
-
-    private final Repository repository;
-    private final VolumeStore store;
-
-    /**
-     * Works on an open repository; the caller closes it.
-     *
-     * @param repository the repository with the backups of etcd and the objects
-     */
-    public VolumeForgetter(Repository repository) {
-        this.repository = repository;
-        this.store = new VolumeStore(repository);
-    }
-
-    /**
-     * Plans which volume backups a retention policy removes.
-     *
-     * @param cluster whose; if empty, the policy is applied to each cluster separately
-     * @param leaving the IDs of backups that are about to be removed
-     */
-    public VolumeRemoval plan(RetentionPolicy policy, Optional<String> cluster, Set<Id> leaving, Instant now) {
-        List<Backup> staying = new Backups(repository)
-                .list(cluster).stream()
-                        .filter(backup -> !leaving.contains(backup.id()))
-                        .toList();
-        return plan(
-                cluster,
-                leaving,
-                now,
-                expiry -> expiry.kept(
-                        policy,
-                        staying.stream()
-                                .filter(backup -> expiry.backups().contains(backup.original()))
-                                .toList()));
+/**
+ * Plans which volume backups and run records of one cluster are removed. Their data stays until the volume repository is pruned.
+ *
+ * @param staying the backups of the cluster that are kept
+ * @param needed what those backups and the recorded moments restore; it stays unless a user names it
+ */
+public record VolumeForgetter(VolumeHistory history, List<Backup> staying, VolumeNeeds needed, TrustedTime time) {
+    /** Plans the removal of what a retention policy does not keep. */
+    public VolumeRemoval plan(RetentionPolicy policy) {
+        var kept = new HashSet<>(expiry().kept(policy, staying));
+        kept.addAll(ids(needed.volumes()));
+        // The next backup restores this until it has volume data of its own.
+        kept.addAll(
+                ids(history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes()));
+        return removing(volume -> !kept.contains(volume.id()));
     }
 
     /**
@@ -70,102 +49,121 @@ public final class VolumeForgetter {
      *
      * @param evenTheLast whether the last backup of a volume is removed too
      */
-    public VolumeRemoval plan(
-            Collection<Backup> backups, Collection<VolumeBackup> volumes, boolean evenTheLast, Instant now) {
-        return plan(Optional.empty(), backups.stream().map(Backup::id).collect(Collectors.toSet()), now, expiry -> {
-            var kept = new HashSet<Id>(evenTheLast ? Set.of() : expiry.last());
-            expiry.volumes().stream()
-                    .filter(volume ->
-                            !volumes.contains(volume) && backups.stream().noneMatch(volume.origin()::belongsTo))
-                    .forEach(volume -> kept.add(volume.id()));
-            return kept;
-        });
+    public VolumeRemoval plan(Collection<Backup> leaving, Collection<VolumeBackup> named, boolean evenTheLast) {
+        Set<Id> last = evenTheLast ? Set.of() : expiry().last();
+        var used = new HashSet<>(ids(needed.volumes()));
+        return removing(volume -> !last.contains(volume.id())
+                && (named.contains(volume)
+                        || (!used.contains(volume.id()) && leaving.stream().anyMatch(volume.origin()::belongsTo))));
     }
 
-    /** The volume backup whose ID begins with a text; empty unless exactly one does, and no backup. */
-    public Optional<VolumeBackup> find(String prefix, Optional<String> cluster) {
-        Predicate<Id> matches = id -> id.toString().startsWith(prefix);
-        if (prefix.isEmpty()
-                || new Backups(repository)
-                        .list(Optional.empty()).stream().map(Backup::id).anyMatch(matches)) {
-            return Optional.empty();
-        }
-        List<VolumeBackup> found = store.catalog(cluster).all().stream()
-                .filter(volume -> matches.test(volume.id()))
+    private VolumeExpiry expiry() {
+        return new VolumeExpiry(history.volumes(), history.runs(), history::read, stayingIds(), time);
+    }
+
+    private Set<Id> stayingIds() {
+        return staying.stream().map(Backup::original).collect(Collectors.toSet());
+    }
+
+    private VolumeRemoval removing(Predicate<VolumeBackup> isRemoved) {
+        Map<Boolean, List<VolumeBackup>> volumes =
+                history.volumes().stream().collect(Collectors.partitioningBy(isRemoved));
+        List<VolumeBackup> kept = volumes.getOrDefault(false, List.of());
+        List<VolumeBackup> removed = volumes.getOrDefault(true, List.of());
+        var neededRuns = new HashSet<>(needed.runs());
+        List<VolumeRuns.Entry> removedRuns = expiry().unusedRuns(kept).stream()
+                .filter(run -> !neededRuns.contains(run))
                 .toList();
-        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        return new VolumeRemoval(kept, removed, removedRuns, shortened(kept, removed, Set.copyOf(removedRuns)));
     }
 
-    private VolumeRemoval plan(
-            Optional<String> cluster, Set<Id> leaving, Instant now, Function<VolumeExpiry, Set<Id>> keep) {
-        List<VolumeBackup> volumes = store.catalog(cluster).all();
-        List<VolumeRuns.Entry> runs = store.runs().list(cluster);
-        var kept = new ArrayList<VolumeBackup>();
-        var removed = new ArrayList<VolumeBackup>();
-        var removedRuns = new ArrayList<VolumeRuns.Entry>();
-        List<String> clusters = Stream.concat(
-                        volumes.stream().map(VolumeBackup::origin),
-                        runs.stream().map(VolumeRuns.Entry::origin))
-                .map(Origin::cluster)
-                .distinct()
-                .sorted()
-                .toList();
-        for (String name : clusters) {
-            List<Backup> backups = new Backups(repository).list(Optional.of(name));
-            var expiry = new VolumeExpiry(
-                    volumes.stream()
-                            .filter(volume -> volume.origin().cluster().equals(name))
-                            .toList(),
-                    runs.stream()
-                            .filter(run -> run.origin().cluster().equals(name))
-                            .toList(),
-                    this::read,
-                    backups.stream()
-                            .filter(backup -> !leaving.contains(backup.id()))
-                            .map(Backup::original)
-                            .collect(Collectors.toSet()),
-                    TrustedTime.of(now, backups, savedAt()));
-            Set<Id> ids = keep.apply(expiry);
-            expiry.volumes().forEach(volume -> (ids.contains(volume.id()) ? kept : removed).add(volume));
-            removedRuns.addAll(expiry.unusedRuns(kept));
+    /**
+     * Most removals change no record, so that they work on a full disk: a record may name removed data if a restore takes newer data anyway.
+     * That does not hold for a volume that loses data in use, or its newest data.
+     */
+    private List<VolumeRemoval.ShortenedRun> shortened(
+            List<VolumeBackup> kept, List<VolumeBackup> removed, Set<VolumeRuns.Entry> removedRuns) {
+        Set<Id> backups = stayingIds();
+        Predicate<Origin> hasBackup =
+                origin -> origin.backup().filter(backups::contains).isPresent();
+        var used = new HashSet<>(ids(needed.volumes()));
+        var newest = new HashMap<VolumeName, Instant>();
+        kept.stream()
+                .filter(volume -> !volume.isUndoCopy())
+                .forEach(volume -> newest.put(volume.name(), volume.time()));
+        Set<VolumeName> affected = removed.stream()
+                .filter(volume -> !volume.isUndoCopy())
+                .filter(volume -> used.contains(volume.id())
+                        || hasBackup.test(volume.origin())
+                        || !newest.getOrDefault(volume.name(), Instant.MIN).isAfter(volume.time()))
+                .map(VolumeBackup::name)
+                .collect(Collectors.toSet());
+        if (affected.isEmpty()) {
+            return List.of();
         }
-        return new VolumeRemoval(kept, removed, removedRuns);
+        Set<List<Object>> keptKeys = keys(kept);
+        Set<List<Object>> removedKeys = keys(removed);
+        Set<Optional<Id>> losing =
+                removed.stream().map(volume -> volume.origin().backup()).collect(Collectors.toSet());
+        var shortened = new ArrayList<VolumeRemoval.ShortenedRun>();
+        for (VolumeRuns.Entry entry : history.runs()) {
+            boolean isOwned = hasBackup.test(entry.origin());
+            if (removedRuns.contains(entry)
+                    || (isOwned && !losing.contains(entry.origin().backup()))) {
+                continue;
+            }
+            history.read(entry).ifPresent(run -> {
+                // What a kept backup has lost in another way stays in its record.
+                Set<VolumeName> without = run.stored().stream()
+                        .map(VolumeRun.Stored::summary)
+                        .filter(volume -> affected.contains(volume.name()))
+                        .filter(volume -> isOwned
+                                ? removedKeys.contains(VolumeHistory.key(volume))
+                                : !keptKeys.contains(VolumeHistory.key(volume)))
+                        .map(VolumeSummary::name)
+                        .collect(Collectors.toSet());
+                if (!without.isEmpty()) {
+                    shortened.add(new VolumeRemoval.ShortenedRun(entry.id(), run, without));
+                }
+            });
+        }
+        return shortened;
     }
 
-    private Map<Id, Instant> savedAt() {
-        var times = new HashMap<>(repository.snapshots().savedAt());
-        repository.nested().ifPresent(nested -> times.putAll(nested.snapshots().savedAt()));
-        return times;
+    private static Set<List<Object>> keys(List<VolumeBackup> volumes) {
+        return volumes.stream()
+                .map(volume -> VolumeHistory.key(volume.summary()))
+                .collect(Collectors.toSet());
     }
 
-    private Optional<VolumeRun> read(VolumeRuns.Entry run) {
+    /**
+     * Checks that the volume backups of a plan can be removed now, before the backups that they belong to are.
+     *
+     * @throws Problem if the volume repository is locked, or does not allow files to be deleted
+     */
+    public static void requireRemovable(Repository repository, VolumeRemoval plan) {
+        if (plan.removed().isEmpty()) {
+            return;
+        }
         try {
-            return Optional.of(store.runs().read(run));
+            var _ = repository.nested().orElseThrow().forget(List.of(), ids(plan.kept()));
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
+            // Removing a snapshot makes room for the lock.
+            if (!BackendErrors.isDiskFull(problem)) {
                 throw problem;
             }
-            return Optional.empty();
         }
     }
 
     /**
-     * Removes what a plan says, if every volume backup that it keeps still exists. Takes exclusive locks.
+     * Removes what a plan says, if every volume backup that it keeps still exists: first the records, so that an interruption leaves none that
+     * names missing data. Takes exclusive locks.
      *
      * @return the locks that could not be deleted afterwards
      * @throws Problem if a repository is locked, or does not allow files to be deleted
      */
-    public List<Problem> execute(VolumeRemoval plan) {
+    public static List<Problem> execute(Repository repository, VolumeRemoval plan) {
         var locks = new ArrayList<Problem>();
-        if (!plan.removed().isEmpty()) {
-            // First, so that an interruption leaves no record that names a missing volume backup.
-            rewriteRuns(plan, locks);
-            repository
-                    .nested()
-                    .orElseThrow()
-                    .forget(ids(plan.removed()), ids(plan.kept()))
-                    .ifPresent(locks::add);
-        }
         if (!plan.removedRuns().isEmpty()) {
             repository
                     .forget(plan.removedRuns().stream()
@@ -173,48 +171,31 @@ public final class VolumeForgetter {
                             .toList())
                     .ifPresent(locks::add);
         }
+        // New records need space, so everything that does not wait for them goes first.
+        Map<Boolean, List<VolumeBackup>> waiting = plan.removed().stream()
+                .collect(Collectors.partitioningBy(volume -> plan.shortenedRuns().stream()
+                        .anyMatch(record -> record.without().contains(volume.name()))));
+        forget(repository, waiting.getOrDefault(false, List.of()), plan).ifPresent(locks::add);
+        if (!plan.shortenedRuns().isEmpty()) {
+            VolumeRuns runs = new VolumeStore(repository).runs();
+            plan.shortenedRuns()
+                    .forEach(record -> runs.add(
+                                    record.run().only(name -> !record.without().contains(name)))
+                            .ifPresent(locks::add));
+            repository
+                    .forget(plan.shortenedRuns().stream()
+                            .map(VolumeRemoval.ShortenedRun::id)
+                            .toList())
+                    .ifPresent(locks::add);
+        }
+        forget(repository, waiting.getOrDefault(true, List.of()), plan).ifPresent(locks::add);
         return locks;
     }
 
-    /** Takes volume backups out of the records of existing backups, because they would count as {@link MissingVolumes}. */
-    private void rewriteRuns(VolumeRemoval plan, List<Problem> locks) {
-        List<Backup> backups = new Backups(repository).list(Optional.empty());
-        var replaced = new ArrayList<Id>();
-        for (VolumeRuns.Entry entry : store.runs().list(Optional.empty())) {
-            List<VolumeBackup> removed = plan.removed().stream()
-                    .filter(volume -> !volume.isUndoCopy()
-                            && volume.origin().backup().equals(entry.origin().backup()))
-                    .toList();
-            if (removed.isEmpty()
-                    || plan.removedRuns().contains(entry)
-                    || backups.stream().noneMatch(entry.origin()::belongsTo)) {
-                continue;
-            }
-            read(entry).ifPresent(run -> {
-                List<VolumeRun.Stored> left = run.stored().stream()
-                        .filter(stored -> removed.stream()
-                                .noneMatch(volume -> VolumeHistory.key(stored.summary())
-                                        .equals(VolumeHistory.key(volume.summary()))))
-                        .toList();
-                if (left.size() < run.stored().size()) {
-                    store.runs()
-                            .add(new VolumeRun(
-                                    run.origin(),
-                                    run.started(),
-                                    run.finished(),
-                                    run.isLimited(),
-                                    left,
-                                    run.gaps(),
-                                    run.notCovered(),
-                                    run.failure()))
-                            .ifPresent(locks::add);
-                    replaced.add(entry.id());
-                }
-            });
-        }
-        if (!replaced.isEmpty()) {
-            repository.forget(replaced).ifPresent(locks::add);
-        }
+    private static Optional<Problem> forget(Repository repository, List<VolumeBackup> volumes, VolumeRemoval plan) {
+        return volumes.isEmpty()
+                ? Optional.empty()
+                : repository.nested().orElseThrow().forget(ids(volumes), ids(plan.kept()));
     }
 
     private static List<Id> ids(List<VolumeBackup> volumes) {

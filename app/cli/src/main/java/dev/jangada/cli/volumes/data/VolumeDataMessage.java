@@ -29,5 +29,6 @@ public enum VolumeDataMessage implements Message {
     VOLUMES_VERIFIED,
     VOLUMES_NOT_VERIFIED,
     NO_VOLUMES_TO_VERIFY,
-    HEAD_VOLUME
+    HEAD_VOLUME,
+    PLAN_NEEDED_KEPT
 }

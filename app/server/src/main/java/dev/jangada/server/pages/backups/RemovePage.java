@@ -5,13 +5,13 @@ import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.Tables.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.backup.ConfiguredRetention;
+import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -28,10 +28,8 @@ import dev.jangada.server.html.Html;
 import dev.jangada.server.http.Form;
 import dev.jangada.server.login.AuditLog;
 import dev.jangada.server.login.Role;
-import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,12 +59,13 @@ record RemovePage(ClusterData data, AuditLog log) {
         }
     }
 
-    private RetentionPlan plan(Optional<Backup> one) {
-        var forgetting = new BackupForgetter(data.repository().get());
-        if (one.isPresent()) {
-            return forgetting.plan(List.of(one.get()), false, Instant.now());
-        }
-        return forgetting.plan(policy(), Optional.of(data.name()), Instant.now());
+    private ForgetBackups plan(Optional<Backup> one) {
+        return ForgetBackups.plan(
+                data.cluster().withName(Optional.of(data.name())),
+                data.repository().get(),
+                one.map(backup ->
+                                ForgetBackups.Request.byIds(List.of(backup.id().toString())))
+                        .orElseGet(() -> ForgetBackups.Request.byPolicy(policy())));
     }
 
     private RetentionPolicy policy() {
@@ -75,12 +74,6 @@ record RemovePage(ClusterData data, AuditLog log) {
             throw new Problem(ExitCode.USAGE, BackupsMessage.NO_RULES);
         }
         return policy;
-    }
-
-    private VolumeRemoval volumes(Optional<Backup> one, RetentionPlan plan) {
-        var forgetter = new VolumeForgetter(data.repository().get());
-        return one.map(backup -> forgetter.plan(List.of(backup), List.of(), false, Instant.now()))
-                .orElseGet(() -> forgetter.plan(policy(), Optional.of(data.name()), plan.removedIds(), Instant.now()));
     }
 
     /**
@@ -92,10 +85,11 @@ record RemovePage(ClusterData data, AuditLog log) {
         return page(context, one, plan(one), false);
     }
 
-    private Page page(PageContext context, Optional<Backup> one, RetentionPlan plan, boolean hasChanged) {
+    private Page page(PageContext context, Optional<Backup> one, ForgetBackups forget, boolean hasChanged) {
+        RetentionPlan plan = forget.backups();
         LocaleFormat format = context.format();
         int number = plan.removed().size();
-        VolumeRemoval volumes = volumes(one, plan);
+        VolumeRemoval volumes = forget.volumes();
         Html title = text(BackupsMessage.REMOVE_TITLE, number);
         String same = one.map(backup ->
                         data.commandLine("backup", "forget", backup.id().brief()))
@@ -186,14 +180,14 @@ record RemovePage(ClusterData data, AuditLog log) {
         if (!context.may(Role.ADMIN)) {
             return MissingRight.refused(context, Section.BACKUPS, Role.ADMIN);
         }
-        RetentionPlan plan = plan(one);
-        VolumeRemoval volumes = volumes(one, plan);
+        ForgetBackups forget = plan(one);
+        RetentionPlan plan = forget.backups();
+        VolumeRemoval volumes = forget.volumes();
         if (!digest(plan, volumes).equals(form.field(PLAN))) {
-            return new FormAnswer.Show(page(context, one, plan, true));
+            return new FormAnswer.Show(page(context, one, forget, true));
         }
         log.add(context.user(), "backups-removed", Map.of("backups", snapshots(plan, volumes)));
-        List<Problem> locks = new VolumeForgetter(data.repository().get()).execute(volumes);
-        Optional<Problem> left = new BackupForgetter(data.repository().get()).execute(plan);
+        List<Problem> warnings = forget.run().warnings();
         data.changed();
         Html title = text(BackupsMessage.REMOVED_TITLE, plan.removed().size());
         return new FormAnswer.Show(Page.of(
@@ -202,7 +196,7 @@ record RemovePage(ClusterData data, AuditLog log) {
                 head(
                         h1(title),
                         p(BackupsMessage.REMOVED_HINT),
-                        left.or(() -> locks.stream().findFirst()).map(Note.WARN::paragraph),
+                        warnings.stream().findFirst().map(Note.WARN::paragraph),
                         mainAction(Section.BACKUPS.address(), BackupsMessage.ALL_NIGHTS)),
                 commandBox(data.commandLine("backup", "prune"))));
     }

@@ -1,0 +1,317 @@
+package dev.jangada.operations.forget;
+
+import dev.jangada.backup.BackupForgetter;
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.changes.Window;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.retention.RetentionPlan;
+import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.ConfiguredRetention;
+import dev.jangada.operations.catalog.DataKind;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.catalog.RestorePoint;
+import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.maintenance.VolumeForgetter;
+import dev.jangada.volumes.maintenance.VolumeNeeds;
+import dev.jangada.volumes.maintenance.VolumeRemoval;
+import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeRuns;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Removes backups that a user names, or that a retention policy does not keep. {@link #plan} changes nothing, and {@link #run} removes what
+ * it lists. What the remaining backups and recorded moments restore stays. The data stays on the disk until the repository is pruned.
+ */
+public final class ForgetBackups {
+    /**
+     * What to remove.
+     *
+     * @param ids backups and volume backups: their IDs, the beginnings of those, or {@code latest}. If there are none, the policy decides
+     * @param policy the retention rules; if it has none for backups, those of the settings apply, except in a scheduled run
+     * @param allClusters whether backups of other clusters are removed too
+     * @param force whether the last good backup may be removed, if it is named
+     * @param scope which part of the repository is changed
+     * @param made the backups that were just made; they stay whatever their dates are
+     */
+    public record Request(
+            List<String> ids, RetentionPolicy policy, boolean allClusters, boolean force, Scope scope, Set<Id> made) {
+        /** Applies retention rules to the backups of the cluster. */
+        public static Request byPolicy(RetentionPolicy policy) {
+            return new Request(List.of(), policy, false, false, Scope.ALL, Set.of());
+        }
+
+        /** Removes single backups or volume backups. */
+        public static Request byIds(List<String> ids) {
+            return new Request(List.copyOf(ids), RetentionPolicy.NONE, false, false, Scope.ALL, Set.of());
+        }
+
+        /** One of the two steps of a scheduled run. */
+        public static Request scheduled(RetentionPolicy policy, Scope scope, Set<Id> made) {
+            return new Request(List.of(), policy, false, false, scope, made);
+        }
+
+        public Request withAllClusters(boolean all) {
+            return new Request(ids, policy, all, force, scope, made);
+        }
+
+        public Request withForce(boolean evenTheLast) {
+            return new Request(ids, policy, allClusters, evenTheLast, scope, made);
+        }
+    }
+
+    /** A scheduled run forgets in two steps, because volume backups can keep their repository locked for hours. */
+    public enum Scope {
+        ALL,
+        WITHOUT_VOLUMES,
+        ONLY_VOLUMES;
+
+        private boolean includes(DataKind kind) {
+            return switch (kind) {
+                case BACKUPS, CHANGE_LOG, AUDIT_RECORDS -> this != ONLY_VOLUMES;
+                case VOLUME_RUNS, VOLUME_BACKUPS -> this != WITHOUT_VOLUMES;
+            };
+        }
+    }
+
+    /**
+     * What was removed.
+     *
+     * @param changesSince the time before which recorded changes have expired; empty if none have
+     * @param warnings locks that could not be deleted, and recorded changes that were found to be lost
+     */
+    public record Result(
+            RetentionPlan backups, VolumeRemoval volumes, Optional<Instant> changesSince, List<Problem> warnings) {}
+
+    private static final RetentionPlan NO_BACKUPS = new RetentionPlan(List.of(), List.of(), List.of(), List.of());
+
+    private final Cluster cluster;
+    private final Repository repository;
+    private final RepositoryCatalog catalog;
+    private final Request request;
+    private final Instant now;
+    private final List<Backup> namedBackups = new ArrayList<>();
+    private final List<VolumeBackup> namedVolumes = new ArrayList<>();
+    private final Set<Id> neededVolumes = new HashSet<>();
+    private RetentionPolicy policy;
+    private Optional<String> whose = Optional.empty();
+    private RetentionPlan backups = NO_BACKUPS;
+    private VolumeRemoval volumes = VolumeRemoval.of(List.of());
+
+    private ForgetBackups(Cluster cluster, Repository repository, Request request) {
+        this.cluster = cluster;
+        this.repository = repository;
+        this.catalog = RepositoryCatalog.of(repository);
+        this.request = request;
+        this.policy = request.policy();
+        this.now = cluster.clock().instant();
+    }
+
+    /**
+     * Decides what to remove.
+     *
+     * @param repository open; the caller closes it after {@link #run}
+     * @throws Problem if there are neither IDs nor rules, an ID is unknown, or a named backup must stay
+     */
+    public static ForgetBackups plan(Cluster cluster, Repository repository, Request request) {
+        var forget = new ForgetBackups(cluster, repository, request);
+        if (request.ids().isEmpty()) {
+            forget.planByPolicy();
+        } else {
+            forget.planByIds();
+        }
+        return forget;
+    }
+
+    private void planByPolicy() {
+        if (policy.isEmpty() && request.scope() == Scope.ALL) {
+            policy = ConfiguredRetention.of(cluster.settings().retention());
+            if (policy.isEmpty() && catalog.recordedClusters().isEmpty()) {
+                throw new Problem(ExitCode.USAGE, ForgetMessage.FORGET_WHAT);
+            }
+        }
+        whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
+        if (request.scope().includes(DataKind.BACKUPS)) {
+            backups = new BackupForgetter(repository).plan(policy, whose, now, request.made());
+        }
+        if (request.scope().includes(DataKind.VOLUME_BACKUPS)) {
+            volumes = planVolumes(forgetter -> forgetter.plan(policy));
+        }
+    }
+
+    private void planByIds() {
+        Optional<String> own = cluster.name().filter(_ -> !request.allClusters());
+        for (String id : request.ids()) {
+            findVolume(id, own).ifPresentOrElse(namedVolumes::add, () -> namedBackups.add(findBackup(id, own)));
+        }
+        whose = own;
+        backups = new BackupForgetter(repository).plan(namedBackups, request.force(), now);
+        volumes = planVolumes(forgetter -> forgetter.plan(namedBackups, namedVolumes, request.force()));
+    }
+
+    /** The volume backup whose ID begins with a text; empty unless exactly one does, and no backup. */
+    private Optional<VolumeBackup> findVolume(String prefix, Optional<String> own) {
+        Predicate<Id> matches = id -> id.toString().startsWith(prefix);
+        if (prefix.isEmpty()
+                || catalog.backups(Optional.empty()).stream().map(Backup::id).anyMatch(matches)) {
+            return Optional.empty();
+        }
+        List<VolumeBackup> found = catalog.volumes(own).all().stream()
+                .filter(volume -> matches.test(volume.id()))
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /** Refuses backups of other clusters, whose IDs may have been copied by mistake from a list of all clusters. */
+    private Backup findBackup(String id, Optional<String> own) {
+        Backup backup = cluster.backups().find(new Backups(repository, cluster.clock()), id, request.allClusters());
+        if (own.isPresent() && !own.get().equals(backup.cluster())) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    ForgetMessage.FORGET_OTHER_CLUSTER,
+                    backup.id().brief(),
+                    backup.cluster(),
+                    own.get(),
+                    cluster.hints()
+                            .command("jangada", "backup", "forget", backup.id().brief(), "--all-clusters"));
+        }
+        return backup;
+    }
+
+    private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {
+        List<String> names = Stream.concat(
+                        catalog.volumes(whose).all().stream().map(VolumeBackup::origin),
+                        catalog.runs(whose).stream().map(VolumeRuns.Entry::origin))
+                .map(Origin::cluster)
+                .distinct()
+                .sorted()
+                .toList();
+        var savedAt = new HashMap<Id, Instant>();
+        if (!names.isEmpty()) {
+            savedAt.putAll(repository.snapshots().savedAt());
+            repository
+                    .nested()
+                    .ifPresent(nested -> savedAt.putAll(nested.snapshots().savedAt()));
+        }
+        return VolumeRemoval.of(names.stream()
+                .map(name -> rule.apply(volumeForgetter(name, savedAt)))
+                .toList());
+    }
+
+    private VolumeForgetter volumeForgetter(String name, Map<Id, Instant> savedAt) {
+        Set<Id> leaving = backups.removedIds();
+        List<Backup> all = catalog.backups(Optional.of(name));
+        List<Backup> staying =
+                all.stream().filter(backup -> !leaving.contains(backup.id())).toList();
+        Stream<RestorePoint> moments = catalog.moments(name).stream()
+                .flatMap(point -> point.window().flatMap(this::afterExpiry).stream())
+                .map(catalog::point);
+        VolumeNeeds needed = VolumeNeeds.of(Stream.concat(staying.stream().map(catalog::point), moments)
+                .map(RestorePoint::lastingNeeds)
+                .toList());
+        needed.volumes().forEach(volume -> neededVolumes.add(volume.id()));
+        return new VolumeForgetter(catalog.history(name), staying, needed, TrustedTime.of(now, all, savedAt));
+    }
+
+    /** What this plan leaves of a period of recorded moments. */
+    private Optional<Window> afterExpiry(Window window) {
+        Optional<Point> cut = cuts().filter(
+                        point -> point.timeline().equals(window.first().timeline()))
+                .findFirst();
+        if (cut.isEmpty() || cut.get().revision() < window.first().revision()) {
+            return Optional.of(window);
+        }
+        if (cut.get().revision() >= window.last().revision()
+                && !cut.get().time().isBefore(window.last().time())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                cut.get().time().isAfter(window.first().time())
+                        ? new Window(cut.get(), window.last(), window.base())
+                        : window);
+    }
+
+    private Stream<Point> cuts() {
+        return backups.changes().stream().flatMap(log -> log.cuts().stream());
+    }
+
+    /** The plan for backups, audit records and recorded changes. */
+    public RetentionPlan backups() {
+        return backups;
+    }
+
+    /** The plan for volume backups and the records of their runs. */
+    public VolumeRemoval volumes() {
+        return volumes;
+    }
+
+    /** The volume backups that stay although they, or their backups, were named. */
+    public List<VolumeBackup> sparedVolumes() {
+        return volumes.kept().stream()
+                .filter(volume ->
+                        namedVolumes.contains(volume) || namedBackups.stream().anyMatch(volume.origin()::belongsTo))
+                .toList();
+    }
+
+    /** Whether a volume backup stays because another backup or a recorded moment restores it. */
+    public boolean isNeeded(VolumeBackup volume) {
+        return neededVolumes.contains(volume.id()) && !namedVolumes.contains(volume);
+    }
+
+    /** Whether nothing is removed that a user knows of. */
+    public boolean isEmpty() {
+        return backups.isEmpty() && volumes.removed().isEmpty();
+    }
+
+    /**
+     * Removes what the plan lists, in the {@link DataKind#REMOVAL_ORDER}, if everything that it keeps still exists.
+     *
+     * @throws Problem if a repository is locked or has changed, or does not allow files to be deleted
+     */
+    public Result run() {
+        var warnings = new ArrayList<Problem>();
+        if (!backups.isEmpty()) {
+            // A backup that is gone cannot be named again to remove its volume data.
+            VolumeForgetter.requireRemovable(repository, volumes);
+        }
+        try {
+            new BackupForgetter(repository).execute(backups).ifPresent(warnings::add);
+        } catch (Problem problem) {
+            if (BackendErrors.isDiskFull(problem)
+                    && backups.expiresChanges()
+                    && !volumes.removed().isEmpty()) {
+                // The change log needs space to shrink, so its moments stay. The volume data that they do not need
+                // makes room.
+                var rest = new Request(
+                        List.of(), policy, request.allClusters(), false, Scope.ONLY_VOLUMES, request.made());
+                plan(cluster, repository, rest).run().warnings().forEach(cluster.notices()::warn);
+            }
+            throw problem;
+        }
+        warnings.addAll(VolumeForgetter.execute(repository, volumes));
+        // A scheduled run reports when it ends.
+        if (request.scope() == Scope.ALL && !isEmpty()) {
+            whose.or(cluster::name).ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
+        }
+        return new Result(backups, volumes, cuts().map(Point::time).max(Comparator.naturalOrder()), warnings);
+    }
+}

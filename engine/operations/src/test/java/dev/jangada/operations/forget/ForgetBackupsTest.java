@@ -1,0 +1,218 @@
+package dev.jangada.operations.forget;
+
+import static dev.jangada.operations.catalog.StoredNights.names;
+import static dev.jangada.operations.catalog.StoredNights.night;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.retention.ResticDuration;
+import dev.jangada.backup.retention.RetentionPeriod;
+import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.forget.ForgetBackups.Request;
+import dev.jangada.operations.forget.ForgetBackups.Scope;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.messages.RepositoryMessage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForgetBackupsTest {
+    private static final RetentionPolicy KEEP_ONE = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
+
+    private final StoredNights stored;
+
+    ForgetBackupsTest(@TempDir Path directory) {
+        this.stored = new StoredNights(directory, "");
+    }
+
+    @AfterEach
+    void close() {
+        stored.close();
+    }
+
+    private ForgetBackups plan(Request request) {
+        return ForgetBackups.plan(stored.cluster(), stored.repository(), request);
+    }
+
+    private ForgetBackups.Result forget(Request request) {
+        ForgetBackups.Result result = plan(request).run();
+        assertThat(stored.missing().names()).as("missing afterwards").isEmpty();
+        return result;
+    }
+
+    private static Request named(Id id) {
+        return Request.byIds(List.of(id.toString()));
+    }
+
+    /** Leaves room for locks, which the removal of any snapshot makes. */
+    private void fillDisk() {
+        stored.beforeCall((name, argument) -> {
+            if (name.startsWith("save") && argument instanceof Handle file && file.kind() != FileKind.LOCK) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, "repository");
+            }
+        });
+    }
+
+    @Test
+    void aKeptBackupKeepsTheEarlierDataThatItRestores() {
+        stored.backUpWith(0, "db", "wiki", "old");
+        stored.backUpWith(1, "db", "!wiki");
+        stored.backUp(2, "keep");
+        // Long enough for deleted PVCs to expire.
+        stored.backUpWith(100, "db");
+        stored.backUpWith(101, "db");
+
+        forget(Request.byPolicy(KEEP_ONE.keepTagged(Set.of("keep"))));
+
+        assertThat(stored.volumes()).containsExactly("wiki@0", "db@1", "db@101");
+        assertThat(plan(Request.byPolicy(KEEP_ONE.keepTagged(Set.of("keep"))))
+                        .volumes()
+                        .isEmpty())
+                .isTrue();
+    }
+
+    @Test
+    void keptMomentsKeepTheirVolumeDataUntilTheyExpire() {
+        for (int night = 0; night <= 5; night++) {
+            stored.backUpWith(night, "db");
+        }
+        stored.recordUpTo(5);
+
+        ForgetBackups.Result result = forget(Request.byPolicy(KEEP_ONE.keepChanges(ResticDuration.parse("2d"))));
+
+        assertThat(result.changesSince()).contains(night(3));
+        assertThat(stored.volumes())
+                .as("the first moment is before the volume backup of its night")
+                .containsExactly("db@2", "db@3", "db@4", "db@5");
+        assertThat(forget(Request.byPolicy(KEEP_ONE)).changesSince()).isEmpty();
+        assertThat(stored.volumes()).hasSize(4);
+    }
+
+    @Test
+    void aNamedBackupLeavesTheDataThatOthersRestore() {
+        Backup first = stored.backUpWith(0, "db", "wiki");
+        stored.backUpWith(1, "db", "!wiki");
+        stored.backUpWith(2, "db", "wiki");
+
+        ForgetBackups plan = plan(named(first.id()).withForce(true));
+        assertThat(names(plan.sparedVolumes())).containsExactly("wiki@0");
+        assertThat(plan.sparedVolumes()).allMatch(plan::isNeeded);
+        forget(named(first.id()).withForce(true));
+
+        assertThat(stored.volumes()).containsExactly("wiki@0", "db@1", "db@2", "wiki@2");
+    }
+
+    @Test
+    void aNamedVolumeBackupIsNotMissingAfterwardsButALostOneStillIs() {
+        stored.backUpWith(0, "db", "wiki");
+        stored.backUpWith(1, "db", "wiki");
+        stored.backUp(2);
+        stored.backUpWith(3, "db", "wiki");
+
+        forget(named(stored.volume("db@1").id()));
+        assertThat(stored.volumes()).hasSize(5).doesNotContain("db@1");
+
+        stored.lose("wiki@1");
+        stored.lose("db@0");
+        plan(named(stored.volume("db@3").id()).withForce(true)).run();
+        assertThat(stored.missing().names()).containsExactly("shop/db", "shop/wiki");
+        assertThat(stored.missing().count()).isEqualTo(2);
+    }
+
+    @Test
+    void anExpiredVolumeIsNotMissingWhenItsNameReturns() {
+        stored.backUpWith(0, "db", "old");
+        stored.backUpWith(100, "!db");
+        forget(Request.byPolicy(KEEP_ONE));
+        assertThat(stored.volumes()).containsExactly("db@0");
+
+        stored.backUpWith(101, "!db", "!old");
+
+        assertThat(stored.missing().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aKillAtAnyRemovalLeavesNothingListedWithoutItsData() {
+        stored.backUpWith(0, "db", "wiki", "old");
+        stored.backUpWith(1, "db", "wiki");
+        stored.backUpWith(100, "db", "!wiki");
+        stored.backUpWith(101, "db", "!wiki");
+        int kills = 0;
+        for (boolean isDone = false; !isDone; ) {
+            var removals = new AtomicInteger();
+            stored.beforeCall((name, argument) -> {
+                if (name.startsWith("remove")
+                        && argument instanceof Handle file
+                        && file.kind() == FileKind.SNAPSHOT
+                        && removals.incrementAndGet() > 1) {
+                    throw new CancellationException();
+                }
+            });
+            try {
+                plan(Request.byPolicy(KEEP_ONE)).run();
+                isDone = true;
+            } catch (CancellationException killed) {
+                kills++;
+            }
+            assertThat(stored.missing().names()).isEmpty();
+            assertThat(kills).isLessThan(20);
+        }
+        assertThat(kills).isGreaterThan(5);
+        assertThat(stored.volumes()).containsExactly("wiki@1", "db@101");
+    }
+
+    @Test
+    void aLockedVolumeRepositoryStopsOnlyWhatRemovesVolumes() {
+        Backup first = stored.backUpWith(0, "db");
+        stored.backUpWith(1, "db");
+        try (var _ = stored.repository().nested().orElseThrow().locks().lockShared()) {
+            assertThatThrownBy(() -> plan(named(first.id())).run()).isInstanceOf(Problem.class);
+            assertThat(stored.catalog().backups(Optional.empty()))
+                    .as("so that the command can be repeated")
+                    .contains(first);
+
+            forget(Request.scheduled(KEEP_ONE, Scope.WITHOUT_VOLUMES, Set.of()));
+            assertThat(stored.catalog().backups(Optional.empty())).hasSize(1);
+        }
+        forget(Request.scheduled(KEEP_ONE, Scope.ONLY_VOLUMES, Set.of()));
+        assertThat(stored.volumes()).containsExactly("db@1");
+    }
+
+    @Test
+    void aFullDiskDoesNotStopTheRemovalOfVolumeBackups() {
+        stored.backUpWith(-2, "db");
+        for (int night = -1; night <= 3; night++) {
+            stored.backUpWith(night, "db");
+        }
+        stored.recordUpTo(3);
+        fillDisk();
+
+        assertThatThrownBy(() -> plan(Request.byPolicy(KEEP_ONE.keepChanges(ResticDuration.parse("1d"))))
+                        .run())
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.code()).isEqualTo("disk-full"));
+
+        assertThat(stored.volumes()).doesNotContain("db@-2").contains("db@3");
+        assertThat(stored.missing().isEmpty()).isTrue();
+    }
+
+    @Test
+    void theCommandNeedsIdsOrRules() {
+        stored.backUp(0);
+        assertThatThrownBy(() -> plan(Request.byPolicy(RetentionPolicy.NONE)))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.code()).isEqualTo("forget-what"));
+    }
+}
