@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.schedule.Nightly;
 import dev.jangada.problem.ExitCode;
+import java.util.List;
 import java.util.Optional;
 
 /** The last scheduled runs of a cluster on this machine. Those of volumes and drills are empty unless they are switched on. */
@@ -27,7 +29,7 @@ record LastRuns(Optional<RunStatus> run, Optional<RunStatus> volumes, Optional<R
         // The drill of an earlier run may have been repeated by hand since.
         Optional<RunStatus> drillOfRun = drill.filter(
                 status -> run.stream().noneMatch(last -> last.begun().isAfter(status.begun())));
-        return RunTable.combined(RunTable.combined(exitCode(run), exitCode(volumes)), exitCode(drillOfRun));
+        return Nightly.exitCode(List.of(exitCode(run), exitCode(volumes), exitCode(drillOfRun)));
     }
 
     private static ExitCode exitCode(Optional<RunStatus> status) {

@@ -21,11 +21,6 @@ final class RunTable {
         return rows(terminal, status, ScheduleCommandMessage.STEP);
     }
 
-    /** The exit code of a run with the volume backups or the drill that follow it. They make a run partial at most, because its backup is stored. */
-    static ExitCode combined(ExitCode ofBackup, ExitCode ofRest) {
-        return ofBackup == ExitCode.DONE && ofRest != ExitCode.DONE ? ExitCode.INCOMPLETE : ofBackup;
-    }
-
     /** The row for a drill that is scheduled for a later run. */
     static List<String> drillNotDue(Terminal terminal, Instant until) {
         return List.of(

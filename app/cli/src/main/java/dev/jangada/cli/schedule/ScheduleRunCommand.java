@@ -1,17 +1,14 @@
 package dev.jangada.cli.schedule;
 
+import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.TransientScope;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.Cluster;
-import dev.jangada.operations.schedule.NightlyDrill;
-import dev.jangada.operations.schedule.NightlyRun;
-import dev.jangada.operations.schedule.NightlyVolumes;
-import dev.jangada.problem.ExitCode;
-import java.time.Clock;
+import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.problem.LocalizedMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,119 +48,79 @@ final class ScheduleRunCommand implements Callable<Integer> {
         // Explains how to name the cluster for a timer, if it has no name.
         ClusterSchedule schedule = ClusterSchedule.of(jangada);
         access.waitForLocks(jangada.globals().settings().schedule().retryLock());
-        var request = new NightlyRun.Request(terminal.locale(), startedBy(terminal), Clock.systemUTC());
-        Cluster cluster = access.cluster(jangada);
-        if (volumesOf != null || drillOnly) {
-            return runRest(cluster, request, new Rest(Optional.ofNullable(volumesOf), drillOnly))
-                    .code();
-        }
-        NightlyRun.Result result;
-        try (NightlyRun nightly = NightlyRun.plan(cluster, request)) {
-            result = nightly.run(
-                    note -> terminal.note(note.message(), note.arguments().toArray()));
-        }
-        var drill = new NightlyDrill(cluster, request);
-        ExitCode code = result.status().exitCode();
-        // After a failure, the cluster or the repository needs attention first.
-        boolean mayDrill = (code == ExitCode.DONE || code == ExitCode.INCOMPLETE)
-                && cluster.settings().drill().interval().isPresent();
-        Optional<Instant> notDueUntil = mayDrill ? drill.notDueUntil() : Optional.empty();
-        var rows = new ArrayList<>(RunTable.rows(terminal, result.status()));
-        notDueUntil.ifPresent(time -> rows.add(RunTable.drillNotDue(terminal, time)));
-        var _ = print(rows, result);
-        var rest = new Rest(result.volumesOf(), mayDrill && notDueUntil.isEmpty());
-        if (!rest.hasDrill()) {
-            drill.refreshMetrics();
-        }
-        boolean isDone = rest.arguments().isEmpty() || detach(schedule, request, rest);
-        return RunTable.combined(code, isDone ? ExitCode.DONE : runRest(cluster, request, rest))
-                .code();
+        var nightly = new Nightly(access.cluster(jangada), terminal.locale(), startedBy(terminal));
+        var output = new Output(nightly, schedule, terminal);
+        Nightly.Result result = volumesOf != null || drillOnly
+                ? nightly.runRest(new Nightly.Rest(Optional.ofNullable(volumesOf), drillOnly), output)
+                : nightly.run(output);
+        return result.exitCode().code();
     }
 
-    /**
-     * The work that follows a run, and must not delay the next one.
-     *
-     * @param volumesOf the backup whose volumes are due
-     */
-    private record Rest(Optional<String> volumesOf, boolean hasDrill) {
+    /** Prints each part of the run when it ends. */
+    private record Output(Nightly nightly, ClusterSchedule schedule, Terminal terminal) implements Nightly.Listener {
+        @Override
+        public void onNote(LocalizedMessage note) {
+            terminal.note(note.message(), note.arguments().toArray());
+        }
 
-        List<String> arguments() {
+        @Override
+        public void onCheckOutput(String line) {
+            terminal.progress(line);
+        }
+
+        @Override
+        public void onEnded(Nightly.Part part, RunStatus status, Optional<Instant> nextDrill) {
+            var rows = new ArrayList<>(
+                    part == Nightly.Part.VOLUMES
+                            ? RunTable.volumeRows(terminal, status)
+                            : RunTable.rows(terminal, status));
+            nextDrill.ifPresent(time -> rows.add(RunTable.drillNotDue(terminal, time)));
+            var facts = new KeyValueList(terminal);
+            rows.forEach(row -> facts.add(row.getFirst(), row.getLast()));
+            facts.print();
+            terminal.flush();
+        }
+
+        @Override
+        public void onStillRunning(Nightly.Part part) {
+            terminal.warn(
+                    part == Nightly.Part.VOLUMES
+                            ? ScheduleCommandMessage.VOLUMES_STILL_RUNNING
+                            : ScheduleCommandMessage.DRILL_STILL_RUNNING);
+        }
+
+        /** Under systemd, continues in another process, so that the timer can start the next backup meanwhile. */
+        @Override
+        public boolean detach(Nightly.Rest rest) {
+            if (nightly.systemd().isEmpty()) {
+                return false;
+            }
+            boolean hasVolumes = rest.volumesOf().isPresent();
+            String suffix = rest.volumesOf()
+                    .map(backup -> "-volumes-" + backup.substring(0, 8))
+                    .orElseGet(() ->
+                            "-drill-" + nightly.cluster().clock().instant().getEpochSecond());
+            var scope = new TransientScope(nightly.systemd().get(), schedule.name() + suffix);
+            // systemd removes the credentials of a service when it finishes.
+            if (terminal.environment().containsKey("CREDENTIALS_DIRECTORY") || !scope.startAgain(arguments(rest))) {
+                terminal.warn(
+                        hasVolumes ? ScheduleCommandMessage.VOLUMES_ATTACHED : ScheduleCommandMessage.DRILL_ATTACHED);
+                return false;
+            }
+            terminal.note(
+                    hasVolumes ? ScheduleCommandMessage.VOLUMES_DETACHED : ScheduleCommandMessage.DRILL_DETACHED,
+                    scope.unit());
+            return true;
+        }
+
+        private static String[] arguments(Nightly.Rest rest) {
             var words = new ArrayList<String>();
-            volumesOf.ifPresent(backup -> words.addAll(List.of(VOLUMES_OF, backup)));
-            if (hasDrill) {
+            rest.volumesOf().ifPresent(backup -> words.addAll(List.of(VOLUMES_OF, backup)));
+            if (rest.hasDrill()) {
                 words.add(DRILL);
             }
-            return words;
+            return words.toArray(String[]::new);
         }
-    }
-
-    /** Under systemd, continues in another process, so that the timer can start the next backup meanwhile. */
-    private boolean detach(ClusterSchedule schedule, NightlyRun.Request request, Rest rest) {
-        Terminal terminal = jangada.terminal();
-        boolean hasVolumes = rest.volumesOf().isPresent();
-        String suffix = rest.volumesOf()
-                .map(backup -> "-volumes-" + backup.substring(0, 8))
-                .orElseGet(() -> "-drill-" + request.clock().instant().getEpochSecond());
-        return request.systemd()
-                .map(manager -> new TransientScope(manager, schedule.name() + suffix))
-                .filter(scope -> {
-                    // systemd removes the credentials of a service when it finishes.
-                    if (terminal.environment().containsKey("CREDENTIALS_DIRECTORY")
-                            || !scope.startAgain(rest.arguments().toArray(String[]::new))) {
-                        terminal.warn(
-                                hasVolumes
-                                        ? ScheduleCommandMessage.VOLUMES_ATTACHED
-                                        : ScheduleCommandMessage.DRILL_ATTACHED);
-                        return false;
-                    }
-                    terminal.note(
-                            hasVolumes
-                                    ? ScheduleCommandMessage.VOLUMES_DETACHED
-                                    : ScheduleCommandMessage.DRILL_DETACHED,
-                            scope.unit());
-                    return true;
-                })
-                .isPresent();
-    }
-
-    /** The drill comes last, because it reads a sample of the volume data. */
-    private ExitCode runRest(Cluster cluster, NightlyRun.Request request, Rest rest) {
-        Optional<ExitCode> ofVolumes = rest.volumesOf().map(backup -> runVolumes(cluster, request, backup));
-        ExitCode ofDrill = rest.hasDrill() ? runDrill(cluster, request) : ExitCode.DONE;
-        return ofVolumes.map(code -> RunTable.combined(code, ofDrill)).orElse(ofDrill);
-    }
-
-    private ExitCode runDrill(Cluster cluster, NightlyRun.Request request) {
-        Terminal terminal = jangada.terminal();
-        Optional<NightlyRun.Result> result = new NightlyDrill(cluster, request).run(terminal::progress);
-        if (result.isEmpty()) {
-            terminal.warn(ScheduleCommandMessage.DRILL_STILL_RUNNING);
-            return ExitCode.DONE;
-        }
-        return print(RunTable.rows(terminal, result.get().status()), result.get());
-    }
-
-    private ExitCode runVolumes(Cluster cluster, NightlyRun.Request request, String backup) {
-        Optional<NightlyVolumes> planned = NightlyVolumes.plan(cluster, request);
-        if (planned.isEmpty()) {
-            jangada.terminal().warn(ScheduleCommandMessage.VOLUMES_STILL_RUNNING);
-            return ExitCode.DONE;
-        }
-        try (NightlyVolumes volumes = planned.get()) {
-            NightlyRun.Result result = volumes.run(backup);
-            return print(RunTable.volumeRows(jangada.terminal(), result.status()), result);
-        }
-    }
-
-    private ExitCode print(List<List<String>> rows, NightlyRun.Result result) {
-        var facts = new KeyValueList(jangada.terminal());
-        rows.forEach(row -> facts.add(row.getFirst(), row.getLast()));
-        facts.print();
-        jangada.terminal().flush();
-        if (result.notStored().isPresent()) {
-            throw result.notStored().get();
-        }
-        return result.status().exitCode();
     }
 
     /** The systemd instance that started this process, if any. */

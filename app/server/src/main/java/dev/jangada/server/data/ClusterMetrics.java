@@ -17,17 +17,15 @@ import dev.jangada.backup.status.DrillMetrics;
 import dev.jangada.backup.status.DrillStatus;
 import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.backup.status.StatusFinding;
+import dev.jangada.backup.status.StatusMetrics;
 import dev.jangada.backup.status.VolumeMetrics;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +69,7 @@ public final class ClusterMetrics {
             out.gauge("jangada_api_up", "Whether the API server answers; absent if that is unknown.");
             out.sample(api.down().isEmpty() ? 1 : 0);
         });
-        status.ifPresent(known -> findings(out, known));
+        status.ifPresent(known -> StatusMetrics.add(known, out));
         out.gauge("jangada_status_complete", "Whether every check of jangada status has run and ended in time.");
         out.sample(
                 checked.isWhole() && status.orElseThrow().findings().stream().noneMatch(StatusFinding::isUnknown)
@@ -110,18 +108,6 @@ public final class ClusterMetrics {
         var all = new ArrayList<Headroom.Certificate>(headroom.certificates());
         all.addAll(certificates);
         HeadroomMetrics.add(new Headroom(all, headroom.databases()), out);
-    }
-
-    private static void findings(PrometheusText out, ClusterStatus status) {
-        out.gauge("jangada_status_findings", "How many findings of a kind jangada status has.");
-        status.findings().stream()
-                .collect(Collectors.groupingBy(
-                        finding -> List.of(
-                                finding.severity().name().toLowerCase(Locale.ROOT),
-                                finding.sentence().code()),
-                        LinkedHashMap::new,
-                        Collectors.counting()))
-                .forEach((labels, count) -> out.sample(count, "severity", labels.getFirst(), "code", labels.getLast()));
     }
 
     private static void recorder(PrometheusText out, RecorderStatus recorder) {

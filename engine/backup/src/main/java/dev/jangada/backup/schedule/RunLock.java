@@ -20,10 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunLock implements AutoCloseable {
 
-    private final FileChannel channel;
+    /** Follows the process ID while the lock is held. */
+    private static final String HELD = " running";
 
-    private RunLock(FileChannel channel) {
+    private final FileChannel channel;
+    private final boolean wasAbandoned;
+
+    private RunLock(FileChannel channel, boolean wasAbandoned) {
         this.channel = channel;
+        this.wasAbandoned = wasAbandoned;
+    }
+
+    /** Whether the previous holder ended without releasing the lock, as when it was killed or the machine lost power. */
+    public boolean wasAbandoned() {
+        return wasAbandoned;
     }
 
     /**
@@ -42,11 +52,11 @@ public final class RunLock implements AutoCloseable {
                 channel.close();
                 throw new Problem(ExitCode.REFUSED, ScheduleMessage.RUNS_ALREADY, holder, file);
             }
+            boolean wasAbandoned = content(channel).endsWith(HELD);
             channel.truncate(0);
             channel.write(
-                    ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)),
-                    0);
-            return new RunLock(channel);
+                    ByteBuffer.wrap((ProcessHandle.current().pid() + HELD).getBytes(StandardCharsets.US_ASCII)), 0);
+            return new RunLock(channel, wasAbandoned);
         } catch (IOException e) {
             close(channel, e);
             throw new Problem(e, ExitCode.FAILED, ScheduleMessage.CANNOT_WRITE, file, FileFailure.reason(e));
@@ -63,10 +73,14 @@ public final class RunLock implements AutoCloseable {
     }
 
     private static String holder(FileChannel channel) throws IOException {
-        ByteBuffer pid = ByteBuffer.allocate(20);
-        channel.read(pid, 0);
-        String digits = new String(pid.array(), 0, pid.position(), StandardCharsets.US_ASCII);
+        String digits = content(channel).replace(HELD, "");
         return digits.matches("[0-9]+") ? digits : "?";
+    }
+
+    private static String content(FileChannel channel) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(32);
+        channel.read(bytes, 0);
+        return new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII);
     }
 
     private static void close(@Nullable FileChannel channel, IOException because) {
@@ -81,8 +95,11 @@ public final class RunLock implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            channel.close();
+        try (channel) {
+            // An interrupted holder has not finished, and its channel would refuse the write.
+            if (channel.isOpen() && !Thread.currentThread().isInterrupted()) {
+                channel.truncate(0);
+            }
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -63,14 +63,19 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
     /**
      * Reports the result of a scheduled run, and the backups that exist now.
      *
-     * @param api what the run found out about the API server
+     * @param seen the status of the cluster after the run
      */
-    public void runEnded(RunStatus status, Optional<ApiStatus> api) {
+    public void checked(ClusterStatus seen) {
+        refresh();
+    }
+
+    public void runEnded(RunStatus status, ClusterStatus seen) {
+        Optional<ApiStatus> api = seen.api();
         var run = new StatusDocument.Run(
                 status.begun(),
                 status.ended(),
                 status.firstFailure().map(StatusPublisher::failure),
-                api.filter(seen -> seen.isAsked() && seen.down().isPresent()).isPresent());
+                api.filter(it -> it.isAsked() && it.down().isPresent()).isPresent());
         Optional<Instant> expiry = status.headroom().stream()
                 .flatMap(headroom -> headroom.certificates().stream())
                 .map(Headroom.Certificate::ends)

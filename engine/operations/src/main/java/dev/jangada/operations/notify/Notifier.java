@@ -72,6 +72,7 @@ public final class Notifier implements AutoCloseable {
     private final Map<String, Notification> pings = new ConcurrentHashMap<>();
 
     private @Nullable Thread watcher;
+    private boolean isClosed;
     private boolean wasRecorderBehind;
     private Instant recorderReported = Instant.EPOCH;
 
@@ -114,13 +115,12 @@ public final class Notifier implements AutoCloseable {
                 startCourier(target, NotifierMessage.NOT_SENT, () -> messages.deliver(target, Sender.DEFAULT));
             }
         }
-        for (Optional<Target> monitor : List.of(targets.runPing(), targets.recorderPing())) {
-            monitor.ifPresent(target -> startCourier(
-                    target,
-                    NotifierMessage.PING_NOT_SENT,
-                    () -> Optional.ofNullable(pings.remove(target.name()))
-                            .flatMap(ping -> Sender.DEFAULT.send(target, ping))));
-        }
+        targets.recorderPing()
+                .ifPresent(target -> startCourier(
+                        target,
+                        NotifierMessage.PING_NOT_SENT,
+                        () -> Optional.ofNullable(pings.remove(target.name()))
+                                .flatMap(ping -> Sender.DEFAULT.send(target, ping))));
     }
 
     private void startCourier(Target target, NotifierMessage notSent, Supplier<Optional<Failure>> delivery) {
@@ -141,22 +141,51 @@ public final class Notifier implements AutoCloseable {
         report(Topic.SCHEDULED_RUN, Optional.empty(), Check.failed("run", what.code(), what.in(locale)));
     }
 
-    /** Reports the result of a scheduled run, and pings its monitor. */
+    /** Reports the result of the backup of a scheduled run. */
     public void runEnded(RunStatus run) {
         String subject = "run";
         Check check = run.firstFailure()
                 .map(step -> Check.failed(
                         subject, step.step().word() + "-" + step.outcome().word(), explain(run, step)))
                 .orElseGet(() -> Check.passed(subject));
-        report(Topic.SCHEDULED_RUN, targets.runPing(), check);
+        report(Topic.SCHEDULED_RUN, Optional.empty(), check);
     }
 
     /**
-     * Reports the result of scheduled volume backups. Single volumes that failed are found by {@link #check}. The monitor of the run gets only
-     * a failure, because a success could hide the failure of a later run.
+     * Pings the monitor of scheduled runs, and waits for that. It also works after {@link #close}.
+     *
+     * @param problems why the run has failed; empty for a success
+     */
+    public void pingRun(List<String> problems) {
+        var ping = Notification.of(
+                name, Topic.SCHEDULED_RUN, !problems.isEmpty(), clock.instant(), locale, String.join("\n", problems));
+        targets.runPing()
+                .ifPresent(target -> Sender.DEFAULT
+                        .send(target, ping)
+                        .ifPresent(failure -> cluster.notices()
+                                .warn(NotifierMessage.PING_NOT_SENT, target.name(), failure.reason())));
+    }
+
+    /** What went wrong in a part of a scheduled run; empty if nothing did. */
+    public Optional<String> explainFailure(RunStatus run) {
+        return run.firstFailure().map(step -> explain(run, step));
+    }
+
+    /** A problem in the language of the messages. */
+    public String text(Problem problem) {
+        return problem.in(locale);
+    }
+
+    /** Reports earlier scheduled volume backups that could not report themselves. */
+    public void volumeRunKilled(LocalizedMessage what) {
+        report(Topic.VOLUMES, Optional.empty(), Check.failed("run", what.code(), what.in(locale)));
+    }
+
+    /**
+     * Reports the result of scheduled volume backups. Single volumes that failed are found by {@link #check}.
      */
     public void volumeRunEnded(RunStatus run) {
-        run.firstFailure().ifPresent(step -> ping(targets.runPing(), Topic.VOLUMES, Optional.of(explain(run, step))));
+
         String subject = "run";
         Check check = run.steps().stream()
                 .filter(step -> step.outcome() == StepResult.Outcome.FAILED)
@@ -332,6 +361,10 @@ public final class Notifier implements AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
             if (watcher != null) {
                 watcher.interrupt();
             }

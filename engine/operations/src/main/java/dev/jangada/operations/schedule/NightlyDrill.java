@@ -1,7 +1,6 @@
 package dev.jangada.operations.schedule;
 
 import dev.jangada.backup.evidence.DrillRecord;
-import dev.jangada.backup.schedule.RunLock;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.ScheduledRun;
@@ -10,18 +9,11 @@ import dev.jangada.backup.schedule.ScheduledRun.Due;
 import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.UnitFiles;
-import dev.jangada.backup.status.ClusterStatus;
-import dev.jangada.backup.status.DrillMetrics;
-import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.access.Notices;
-import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.drill.DrillOptions;
 import dev.jangada.operations.drill.DrillSchedule;
 import dev.jangada.operations.drill.RunDrill;
-import dev.jangada.operations.notify.Notifier;
 import dev.jangada.operations.source.SourceName.StoredBackup;
-import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -38,9 +30,7 @@ import java.util.function.Consumer;
  * The drill of a scheduled run. It begins after the {@link NightlyRun} and the {@link NightlyVolumes} have reported and released their
  * locks, and has its own lock and status file, so it cannot fail or delay a backup.
  */
-public record NightlyDrill(Cluster cluster, NightlyRun.Request request) {
-
-    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(1);
+record NightlyDrill(Cluster cluster, NightlyRun.Request request) {
 
     /** For the work outside the sandbox, which has the time limit of the settings. */
     private static final Duration GRACE = Duration.ofMinutes(30);
@@ -50,7 +40,7 @@ public record NightlyDrill(Cluster cluster, NightlyRun.Request request) {
      *
      * @return empty if a drill is due, or if the settings schedule none
      */
-    public Optional<Instant> notDueUntil() {
+    Optional<Instant> notDueUntil() {
         DrillSettings settings = cluster.settings().drill();
         Instant now = request.clock().instant();
         return settings.interval()
@@ -67,39 +57,41 @@ public record NightlyDrill(Cluster cluster, NightlyRun.Request request) {
     }
 
     /**
-     * Runs a drill. Then writes the status file and metrics, notifies, and calls the {@code onFailure} command.
+     * Runs a drill, and reports the result.
      *
      * @param output receives what the user's check prints
      * @return empty if the drill of an earlier run is still in progress
      */
-    public Optional<NightlyRun.Result> run(Consumer<String> output) {
-        RunLock lock;
+    Optional<RunStatus> run(RunReport report, Consumer<String> output) {
+        return NightlyRun.lockIfFree(cluster, UnitFiles.name(name()) + "@drill").map(lock -> {
+            try (lock) {
+                RunStatus status = new ScheduledRun(
+                                name(),
+                                cluster.tool(),
+                                Optional.empty(),
+                                request.locale(),
+                                request.clock(),
+                                cluster.settings().drill().timeout().plus(GRACE))
+                        .run(List.of(new Work(Step.DRILL, Due.ALWAYS, () -> drill(output))), Optional::empty);
+                report.ended(Nightly.Part.DRILL, RunStatusFile.ofDrills(cluster.stateFolder(), name()), status);
+                check(report);
+                return status;
+            }
+        });
+    }
+
+    private void check(RunReport report) {
+        Repository repository;
         try {
-            lock = NightlyRun.lock(cluster, UnitFiles.name(name()) + "@drill");
-        } catch (Problem problem) {
-            if (problem.exitCode() == ExitCode.REFUSED) {
-                return Optional.empty();
-            }
-            throw problem;
+            repository = cluster.repository().open();
+        } catch (Problem unreadable) {
+            report.check(Nightly.Part.DRILL, () -> {
+                throw unreadable;
+            });
+            return;
         }
-        try (lock) {
-            RunStatusFile statusFile = RunStatusFile.ofDrills(cluster.stateFolder(), name());
-            RunStatus status = new ScheduledRun(
-                            name(),
-                            cluster.tool(),
-                            Optional.empty(),
-                            request.locale(),
-                            request.clock(),
-                            cluster.settings().drill().timeout().plus(GRACE))
-                    .run(List.of(new Work(Step.DRILL, Due.ALWAYS, () -> drill(output))), Optional::empty);
-            Optional<Problem> notStored = NightlyRun.store(statusFile, status);
-            try (Notifier notifier = Notifier.start(cluster, name(), request.locale(), request.clock())) {
-                ClusterStatus backups = backups();
-                notifier.check(() -> backups);
-                writeMetrics(backups);
-                NightlyRun.callOnFailure(cluster, statusFile, status);
-            }
-            return Optional.of(new NightlyRun.Result(status, notStored, Optional.empty()));
+        try (repository) {
+            report.check(Nightly.Part.DRILL, () -> repository);
         }
     }
 
@@ -144,35 +136,6 @@ public record NightlyDrill(Cluster cluster, NightlyRun.Request request) {
     private StoredBackup choose() {
         try (Repository repository = cluster.repository().open()) {
             return new DrillSchedule(repository, name()).choose(new Random());
-        }
-    }
-
-    /** Writes the metrics in a run without a drill, so that a manual drill ends an alert. Does nothing unless the settings enable drills. */
-    public void refreshMetrics() {
-        if (cluster.settings().drill().enabled()
-                && cluster.settings().metricsTextfile().isPresent()) {
-            writeMetrics(backups());
-        }
-    }
-
-    private ClusterStatus backups() {
-        return new CollectStatus(
-                        cluster.withDialog(Notices.SILENT, UserPrompt.NONE).withAbsoluteHints(),
-                        STATUS_TIMEOUT,
-                        request.clock())
-                .backups(name(), BackupsReader.opening(cluster.repository()::open));
-    }
-
-    /** If the repository cannot be read, the old metrics stay, and their age raises the alert. */
-    private void writeMetrics(ClusterStatus status) {
-        try {
-            cluster.settings()
-                    .metricsTextfile()
-                    .ifPresent(file -> status.backups()
-                            .filter(backups -> backups.unreadable().isEmpty())
-                            .ifPresent(backups -> DrillMetrics.write(name(), backups.drills(), file)));
-        } catch (Problem problem) {
-            cluster.notices().warn(problem);
         }
     }
 

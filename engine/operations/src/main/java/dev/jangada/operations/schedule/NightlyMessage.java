@@ -13,5 +13,6 @@ enum NightlyMessage implements Message {
     TRYING_AGAIN,
     INCOMPLETE_VOLUMES,
     DRILL_FAILED,
-    DRILL_NOT_RUN
+    DRILL_NOT_RUN,
+    VOLUMES_UNFINISHED
 }

@@ -12,24 +12,16 @@ import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.schedule.UnitFiles;
-import dev.jangada.backup.status.BackupStatus;
-import dev.jangada.backup.status.ClusterStatus;
-import dev.jangada.backup.status.VolumeMetrics;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.access.Notices;
-import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.backup.BackupVolumes;
-import dev.jangada.operations.fleet.StatusPublisher;
-import dev.jangada.operations.notify.Notifier;
-import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.backup.VolumeRemarks;
 import dev.jangada.volumes.store.VolumeRun;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The volume backups of a scheduled run. They can take longer than the interval between runs, so they begin after the {@link NightlyRun}
  * has reported and released its lock, and have their own lock, time limit and status file.
  */
-public final class NightlyVolumes implements AutoCloseable {
-    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(1);
+final class NightlyVolumes implements AutoCloseable {
 
     private final Cluster cluster;
     private final String name;
@@ -91,29 +82,24 @@ public final class NightlyVolumes implements AutoCloseable {
     }
 
     /**
-     * Takes the lock of the cluster's scheduled volume backups, until the operation is closed.
-     *
-     * @return empty if those of an earlier run are still in progress
-     */
-    public static Optional<NightlyVolumes> plan(Cluster cluster, NightlyRun.Request request) {
-        String name = cluster.backups().requireClusterName();
-        try {
-            RunLock lock = NightlyRun.lock(cluster, UnitFiles.name(name) + "@volumes");
-            return Optional.of(new NightlyVolumes(cluster, name, request, lock));
-        } catch (Problem problem) {
-            if (problem.exitCode() == ExitCode.REFUSED) {
-                return Optional.empty();
-            }
-            throw problem;
-        }
-    }
-
-    /**
-     * Backs up the volumes and maintains their repository. Then writes the status file and metrics, notifies, and calls the {@code onFailure} command. A failure is part of the result.
+     * Backs up the volumes, maintains their repository, and reports the result.
      *
      * @param backup the ID of the backup that the volumes belong to
+     * @return empty if those of an earlier run are still in progress
      */
-    public NightlyRun.Result run(String backup) {
+    static Optional<RunStatus> run(Cluster cluster, NightlyRun.Request request, String backup, RunReport report) {
+        String name = cluster.backups().requireClusterName();
+        return NightlyRun.lockIfFree(cluster, UnitFiles.name(name) + "@volumes").map(lock -> {
+            try (var volumes = new NightlyVolumes(cluster, name, request, lock)) {
+                return volumes.run(backup, report);
+            }
+        });
+    }
+
+    private RunStatus run(String backup, RunReport report) {
+        if (lock.wasAbandoned()) {
+            report.notifier().volumeRunKilled(LocalizedMessage.of(NightlyMessage.VOLUMES_UNFINISHED));
+        }
         Settings settings = cluster.settings();
         var run = new ScheduledRun(
                 name,
@@ -127,39 +113,12 @@ public final class NightlyVolumes implements AutoCloseable {
                 new VolumeUpkeep(cluster, name, this::repository, () -> Objects.requireNonNull(parent), request.clock())
                         .works());
         RunStatus status = run.run(works, Optional::empty);
-        Optional<Problem> notStored = NightlyRun.store(statusFile, status);
-        try (Notifier notifier = Notifier.start(cluster, name, request.locale(), request.clock())) {
-            notifier.volumeRunEnded(status);
-            NightlyRun.callOnFailure(cluster, statusFile, status);
-            ClusterStatus backups = new CollectStatus(
-                            cluster.withDialog(Notices.SILENT, UserPrompt.NONE).withAbsoluteHints(),
-                            STATUS_TIMEOUT,
-                            request.clock())
-                    .backups(name, reader -> reader.accept(repository()));
-            notifier.check(() -> backups);
-            writeMetrics(backups);
-            if (repository != null
-                    && backups.backups().flatMap(BackupStatus::unreadable).isEmpty()) {
-                new StatusPublisher(cluster, name, repository, request.clock()).refresh();
-            }
-        }
-        return new NightlyRun.Result(status, notStored, Optional.empty());
+        report.ended(Nightly.Part.VOLUMES, statusFile, status);
+        report.check(Nightly.Part.VOLUMES, this::repository);
+        return status;
     }
 
-    /** If the repository cannot be read, the old metrics stay, and their age raises the alert. */
-    private void writeMetrics(ClusterStatus status) {
-        try {
-            cluster.settings()
-                    .metricsTextfile()
-                    .ifPresent(file -> status.backups()
-                            .flatMap(BackupStatus::volumes)
-                            .ifPresent(volumes -> VolumeMetrics.write(name, volumes, file)));
-        } catch (Problem problem) {
-            cluster.notices().warn(problem);
-        }
-    }
-
-    private Repository repository() {
+    private synchronized Repository repository() {
         if (repository == null) {
             repository = cluster.repository().open();
         }

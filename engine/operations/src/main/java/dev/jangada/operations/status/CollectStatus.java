@@ -130,12 +130,32 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
      * @param listener receives each part of the status as soon as it is known
      */
     public DiagnosedStatus run(StatusRequest plan, Consumer<ClusterStatus> listener) {
-        return ClusterStatus.of(plan, clock, listener, (status, open) -> {
-            var backups = new HostBackups(open::repository, _ -> Optional.of(plan.cluster()));
-            var observation =
-                    new Observation(status.controlPlane(), Observation.Details.of(open.hosts(), backups::last));
-            return DiagnosedStatus.of(status, observation, WalReach.of(status, open));
-        });
+        return ClusterStatus.of(
+                plan,
+                clock,
+                listener,
+                (status, open) -> DiagnosedStatus.of(status, observe(status, open), WalReach.of(status, open)));
+    }
+
+    /** Checks everything, as {@link #run} does, for the reports of a scheduled run. Invalid settings leave only the backups. */
+    public ClusterStatus afterRun(String name, BackupsReader backups) {
+        StatusRequest plan;
+        try {
+            plan = plan(name, backups);
+        } catch (Problem reportedByTheRun) {
+            return backups(name, backups);
+        }
+        return ClusterStatus.of(
+                        plan,
+                        clock,
+                        _ -> {},
+                        (status, open) -> DiagnosedStatus.of(status, observe(status, open), Optional.empty()))
+                .status();
+    }
+
+    private static Observation observe(ClusterStatus status, ClusterStatus.Connections open) {
+        var backups = new HostBackups(open::repository, _ -> Optional.of(status.cluster()));
+        return new Observation(status.controlPlane(), Observation.Details.of(open.hosts(), backups::last));
     }
 
     /** Checks hosts that are connected and stay so, and the etcd members on them. */

@@ -3,21 +3,16 @@ package dev.jangada.operations.notify;
 import static dev.jangada.lab.FakeReceiver.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.backup.schedule.RunStatus;
-import dev.jangada.backup.schedule.Step;
-import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.lab.FakeReceiver.Request;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
 import dev.jangada.operations.access.FakeUser;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -122,29 +117,6 @@ class NotifierTest {
         }
 
         assertThat(messages()).containsExactly("incident problem", "gap problem");
-    }
-
-    @Test
-    void theMonitorOfTheRunGetsOnlyFailuresOfVolumeBackups() throws IOException {
-        for (var outcome : List.of(StepResult.Outcome.OK, StepResult.Outcome.INCOMPLETE, StepResult.Outcome.FAILED)) {
-            var step = new StepResult(
-                    Step.CREATE,
-                    outcome,
-                    now.get(),
-                    Duration.ZERO,
-                    ExitCode.DONE,
-                    Optional.empty(),
-                    List.of(),
-                    Map.of());
-            try (Notifier notifier = start("pingUrlFile: other")) {
-                notifier.volumeRunEnded(RunStatus.of(
-                        Optional.empty(), "production", "test", now.get(), now.get(), List.of(step), Optional.empty()));
-            }
-        }
-
-        assertThat(other.requests())
-                .extracting(Request::target)
-                .containsExactly("/" + SECRET + "/fail", "/" + SECRET + "/fail");
     }
 
     @Test

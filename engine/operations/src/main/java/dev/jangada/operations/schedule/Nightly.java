@@ -1,0 +1,154 @@
+package dev.jangada.operations.schedule;
+
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.UnitOptions.Scope;
+import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.operations.Cluster;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The whole run that a timer starts: the backup with its verification, forget and prune; then the volumes and the drill, if
+ * they are due. Each part reports its result when it ends. The monitor is pinged last, so that a success means all of it.
+ *
+ * @param locale the language of notifications and of the messages in status files
+ * @param systemd the systemd instance that started the run; empty if a user waits for it
+ */
+public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
+
+    /** The parts of a run, in order. Each has its own lock, time limit and status file. */
+    public enum Part {
+        BACKUP,
+        VOLUMES,
+        DRILL
+    }
+
+    /**
+     * The work that follows the backup, and must not delay the next one.
+     *
+     * @param volumesOf the ID of the backup whose volumes are due
+     */
+    public record Rest(Optional<String> volumesOf, boolean hasDrill) {
+        boolean isEmpty() {
+            return volumesOf.isEmpty() && !hasDrill;
+        }
+    }
+
+    /** Receives the progress of a run. */
+    public interface Listener {
+        /** Ignores it, and does all work in this process. */
+        Listener NONE = new Listener() {};
+
+        /** A retry, or another note that is not a warning. */
+        default void onNote(LocalizedMessage note) {}
+
+        /** A line that the user's check of a drill has printed. */
+        default void onCheckOutput(String line) {}
+
+        /**
+         * A part has ended.
+         *
+         * @param nextDrill after the backup, when the next drill is due, if that is not now
+         */
+        default void onEnded(Part part, RunStatus status, Optional<Instant> nextDrill) {}
+
+        /** A part is left out, because that of an earlier run is still in progress. */
+        default void onStillRunning(Part part) {}
+
+        /** Offers the rest of the run to another process, which calls {@link #runRest}. Returns whether one has taken it. */
+        default boolean detach(Rest rest) {
+            return false;
+        }
+    }
+
+    /**
+     * The result of a run.
+     *
+     * @param parts those that ran in this process
+     * @param status the status of the cluster afterwards; empty if no part ran
+     */
+    public record Result(Map<Part, RunStatus> parts, Optional<ClusterStatus> status) {
+        public Result {
+            parts = Collections.unmodifiableMap(new TreeMap<>(parts));
+        }
+
+        /** The exit code of {@code schedule run}. */
+        public ExitCode exitCode() {
+            return Nightly.exitCode(
+                    parts.values().stream().map(RunStatus::exitCode).toList());
+        }
+    }
+
+    /** The exit code of a run from those of its parts. Later parts make it partial at most, because its backup is stored. */
+    public static ExitCode exitCode(List<ExitCode> parts) {
+        if (parts.stream().allMatch(code -> code == ExitCode.DONE)) {
+            return ExitCode.DONE;
+        }
+        return parts.getFirst() == ExitCode.DONE ? ExitCode.INCOMPLETE : parts.getFirst();
+    }
+
+    /**
+     * Runs everything that is due. A failed step is part of the result.
+     *
+     * @throws Problem if the cluster has no name, or another run holds the lock; or, after all work, if a status file could not be written
+     */
+    public Result run(Listener listener) {
+        try (NightlyRun backup = NightlyRun.plan(cluster, request());
+                var report = new RunReport(cluster, locale)) {
+            Optional<String> volumesOf = backup.run(report, listener::onNote);
+            // The next run may start while the volumes are copied.
+            backup.close();
+            RunStatus status = Objects.requireNonNull(report.result().parts().get(Part.BACKUP));
+            // After a failure, the cluster or the repository needs attention first.
+            boolean mayDrill = (status.exitCode() == ExitCode.DONE || status.exitCode() == ExitCode.INCOMPLETE)
+                    && cluster.settings().drill().interval().isPresent();
+            Optional<Instant> nextDrill =
+                    mayDrill ? new NightlyDrill(cluster, request()).notDueUntil() : Optional.empty();
+            listener.onEnded(Part.BACKUP, status, nextDrill);
+            var rest = new Rest(volumesOf, mayDrill && nextDrill.isEmpty());
+            if (!rest.hasDrill() && cluster.settings().drill().enabled()) {
+                // A manual drill may have ended an alert.
+                report.writeDrillMetrics();
+            }
+            if (!rest.isEmpty() && listener.detach(rest)) {
+                return report.handOver();
+            }
+            return finish(rest, report, listener);
+        }
+    }
+
+    /** Continues a run that another process has begun. */
+    public Result runRest(Rest rest, Listener listener) {
+        try (var report = new RunReport(cluster, locale)) {
+            return finish(rest, report, listener);
+        }
+    }
+
+    /** The drill comes last, because it reads a sample of the volume data. */
+    private Result finish(Rest rest, RunReport report, Listener listener) {
+        rest.volumesOf()
+                .ifPresent(
+                        backup -> tell(listener, Part.VOLUMES, NightlyVolumes.run(cluster, request(), backup, report)));
+        if (rest.hasDrill()) {
+            tell(listener, Part.DRILL, new NightlyDrill(cluster, request()).run(report, listener::onCheckOutput));
+        }
+        return report.finish();
+    }
+
+    private static void tell(Listener listener, Part part, Optional<RunStatus> status) {
+        status.ifPresentOrElse(
+                ended -> listener.onEnded(part, ended, Optional.empty()), () -> listener.onStillRunning(part));
+    }
+
+    private NightlyRun.Request request() {
+        return new NightlyRun.Request(locale, systemd, cluster.clock());
+    }
+}

@@ -1,0 +1,201 @@
+package dev.jangada.operations.schedule;
+
+import dev.jangada.backup.schedule.FailureCommand;
+import dev.jangada.backup.schedule.MetricsText;
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.RunStatusFile;
+import dev.jangada.backup.status.BackupStatus;
+import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.backup.status.DrillMetrics;
+import dev.jangada.backup.status.StatusFinding;
+import dev.jangada.backup.status.StatusMetrics;
+import dev.jangada.backup.status.VolumeMetrics;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.Notices;
+import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.notify.Notifier;
+import dev.jangada.operations.schedule.Nightly.Part;
+import dev.jangada.operations.status.CollectStatus;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Tells everyone the result of a scheduled run. After each part it collects one status, from which notifications, metrics
+ * and the status document are made. A failure to report is a warning, unless it concerns the status file.
+ */
+final class RunReport implements AutoCloseable {
+    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Cluster cluster;
+    private final String name;
+    private final Notifier notifier;
+    private final Map<Part, RunStatus> parts = new EnumMap<>(Part.class);
+    private Optional<ClusterStatus> status = Optional.empty();
+    private Optional<Problem> notStored = Optional.empty();
+
+    /** Starts by sending what earlier runs could not. */
+    RunReport(Cluster cluster, Locale locale) {
+        this.cluster = cluster;
+        this.name = cluster.backups().requireClusterName();
+        this.notifier = Notifier.start(cluster, name, locale, cluster.clock());
+    }
+
+    Notifier notifier() {
+        return notifier;
+    }
+
+    /** Stores the result of a part, and calls the {@code onFailure} command if it has failed. */
+    void ended(Part part, RunStatusFile file, RunStatus run) {
+        parts.put(part, run);
+        try {
+            file.write(run);
+        } catch (Problem problem) {
+            notStored = Optional.of(problem);
+        }
+        switch (part) {
+            case BACKUP -> {
+                notifier.runEnded(run);
+                writeMetrics(textfile -> MetricsText.write(run, textfile));
+            }
+            case VOLUMES -> notifier.volumeRunEnded(run);
+            case DRILL -> {
+                // The audit record of a drill becomes a finding.
+            }
+        }
+        List<String> command = cluster.settings().onFailure();
+        if (!command.isEmpty()) {
+            new FailureCommand(command, FailureCommand.DEFAULT_TIMEOUT)
+                    .run(run, file.path())
+                    .ifPresent(cluster.notices()::warn);
+        }
+    }
+
+    /** Checks the cluster as {@code status} does, without repeating the warnings and questions of the run, and reports that. */
+    void check(Part part, Supplier<Repository> repository) {
+        var opened = new AtomicReference<Optional<Repository>>(Optional.empty());
+        var collect = new CollectStatus(
+                cluster.withDialog(Notices.SILENT, UserPrompt.NONE).withAbsoluteHints(),
+                STATUS_TIMEOUT,
+                cluster.clock());
+        ClusterStatus seen = collect.afterRun(name, reader -> {
+            Repository open = repository.get();
+            opened.set(Optional.of(open));
+            reader.accept(open);
+        });
+        status = Optional.of(seen);
+        notifier.check(() -> seen);
+        writeMetrics(textfile -> StatusMetrics.write(seen, textfile));
+        if (part == Part.VOLUMES) {
+            readBackups()
+                    .flatMap(BackupStatus::volumes)
+                    .ifPresent(volumes -> writeMetrics(textfile -> VolumeMetrics.write(name, volumes, textfile)));
+        } else if (part == Part.DRILL) {
+            writeDrillMetrics();
+        }
+        Objects.requireNonNull(opened.get())
+                .ifPresent(open -> publish(new StatusPublisher(cluster, name, open, cluster.clock()), part, seen));
+    }
+
+    /** Storage that hangs must not keep the run alive. */
+    private void publish(StatusPublisher publisher, Part part, ClusterStatus seen) {
+        Thread writer = Thread.ofVirtual().name("status-document").start(() -> {
+            try {
+                if (part == Part.BACKUP) {
+                    publisher.runEnded(Objects.requireNonNull(parts.get(part)), seen);
+                } else {
+                    publisher.checked(seen);
+                }
+            } catch (CancellationException shownAsUnfinished) {
+                return;
+            }
+        });
+        try {
+            var _ = writer.join(STATUS_TIMEOUT.multipliedBy(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            writer.interrupt();
+        }
+    }
+
+    void writeDrillMetrics() {
+        readBackups()
+                .ifPresent(backups -> writeMetrics(textfile -> DrillMetrics.write(name, backups.drills(), textfile)));
+    }
+
+    /** If the repository cannot be read, the old metrics stay, and their age raises the alert. */
+    private Optional<BackupStatus> readBackups() {
+        return status.flatMap(ClusterStatus::backups)
+                .filter(backups -> backups.unreadable().isEmpty());
+    }
+
+    private void writeMetrics(Consumer<Path> writer) {
+        try {
+            cluster.settings().metricsTextfile().ifPresent(writer);
+        } catch (Problem problem) {
+            cluster.notices().warn(problem);
+        }
+    }
+
+    Nightly.Result result() {
+        return new Nightly.Result(parts, status);
+    }
+
+    /** Ends a run that another process continues. Only that one can ping a success. */
+    Nightly.Result handOver() {
+        return end(failures().toList(), false);
+    }
+
+    /**
+     * Ends the run with its ping. A protection that has stopped fails it even if no step of this run has: the monitor may be the
+     * only target, and a success would end its alarm.
+     */
+    Nightly.Result finish() {
+        List<String> problems = failures().toList();
+        if (problems.isEmpty()) {
+            problems = status.stream()
+                    .flatMap(seen -> seen.findings().stream())
+                    .filter(finding -> finding.area() == StatusFinding.Area.BACKUPS
+                            && finding.severity() != StatusFinding.Severity.NOTE)
+                    .map(finding -> notifier.text(finding.sentence()))
+                    .toList();
+        }
+        return end(problems, status.isPresent());
+    }
+
+    private Stream<String> failures() {
+        return Stream.concat(
+                parts.values().stream().flatMap(run -> notifier.explainFailure(run).stream()),
+                notStored.map(notifier::text).stream());
+    }
+
+    private Nightly.Result end(List<String> problems, boolean isAllDone) {
+        notifier.close();
+        if (isAllDone || !problems.isEmpty()) {
+            notifier.pingRun(problems);
+        }
+        if (notStored.isPresent()) {
+            throw notStored.get();
+        }
+        return result();
+    }
+
+    @Override
+    public void close() {
+        notifier.close();
+    }
+}
