@@ -74,6 +74,11 @@ public final class VolumeBackupRun {
         this.run = run;
     }
 
+    /** The directory with the post hooks of a cluster that have yet to run. */
+    public static Path hookJournal(Path stateFolder, String cluster) {
+        return stateFolder.resolve("hooks").resolve(UnitFiles.name(cluster));
+    }
+
     /**
      * Cleans up after killed runs, plans, and stores each volume. The caller stores the result.
      *
@@ -87,9 +92,7 @@ public final class VolumeBackupRun {
         var hooks = new BackupHooks(
                 api.live(),
                 options.hooks(),
-                request.stateFolder()
-                        .resolve("hooks")
-                        .resolve(UnitFiles.name(request.origin().cluster())),
+                hookJournal(request.stateFolder(), request.origin().cluster()),
                 node -> hosts.connect(node).root());
         hooks.finishPending(listener::warn);
         int leftovers = Leftovers.remove(api, request.stateFolder(), options.backup(), warn);

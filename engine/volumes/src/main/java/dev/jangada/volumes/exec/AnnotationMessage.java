@@ -34,4 +34,5 @@ public enum AnnotationMessage implements Message {
     DUMP_EMPTY,
     DUMP_SHRANK,
     DATABASE_COPIED_LIVE,
+    HOOKS_STILL_PENDING
 }

@@ -103,6 +103,33 @@ public final class BackupHooks {
         return LocalizedMessage.of(AnnotationMessage.HOOKS_SKIPPED, reason.localized());
     }
 
+    /** Whether a journal has post hooks, of a run in progress or of an earlier one. */
+    public static boolean hasPending(Path journal) {
+        return !PendingHook.files(journal).isEmpty();
+    }
+
+    /**
+     * The Pods of the post hooks in a journal, as NAMESPACE/NAME.
+     *
+     * @param clusterUid only those of this cluster
+     */
+    public static List<String> pendingPods(Path journal, Optional<String> clusterUid) {
+        return PendingHook.files(journal).stream()
+                .map(PendingHook::read)
+                .filter(pending -> clusterUid.map(pending.cluster()::equals).orElse(true))
+                .map(pending -> pending.hook().container().podName())
+                .sorted()
+                .toList();
+    }
+
+    /** {@link #finishPending(Consumer)} for a run without volumes. */
+    public static void finishPending(LiveSource cluster, Path journal, Consumer<LocalizedMessage> warnings) {
+        new BackupHooks(cluster, false, journal, node -> {
+                    throw new IllegalStateException("only a pre hook needs " + node);
+                })
+                .finishPending(warnings);
+    }
+
     /**
      * Runs the post hooks that an earlier run did not finish, even if hooks are no longer allowed. Call it before the first {@link #begin}.
      *
