@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class LazyIndex {
 
     private final EncryptedFiles files;
-    private @Nullable ReloadableIndex index;
+    private final Set<Id> suspects = new HashSet<>();
+private final Set<Id> checked = new HashSet<>();
+private @Nullable ReloadableIndex index;
 
     LazyIndex(EncryptedFiles files) {
         this.files = files;
@@ -25,12 +27,42 @@ final class LazyIndex {
 
     /** Returns the index with everything that other clients have written so far. */
     synchronized MasterIndex reload() {
-        index = index == null ? ReloadableIndex.load(files) : index.reload();
-        return index.index();
-    }
+        keepSuspects();
+index = index == null ? ReloadableIndex.load(files) : index.reload();
+suspects.forEach(index.index()::distrust);
+return index.index(); }
+
+/** Returns the packs that this process has found corrupt or missing, and that no check has read since. */
+synchronized Set<Id> suspects() {
+    keepSuspects();
+    var unchecked = new HashSet<>(suspects);
+    unchecked.removeAll(checked);
+    return unchecked;
+}
+
+/** Adds packs that could not be read with another index. */
+synchronized void suspect(Set<Id> packs) { suspects.addAll(packs); }
+
+/**
+ * Takes the result of a check that has read all suspects.
+ *
+ * @param damaged the packs that are corrupt or missing
+ */
+synchronized void checked(Set<Id> damaged) {
+    keepSuspects();
+    if (!damaged.containsAll(suspects)) { index = null; }
+    suspects.clear();
+    suspects.addAll(damaged);
+    checked.clear();
+    checked.addAll(damaged);
+}
+
+private void keepSuspects() {
+    if (index != null) { suspects.addAll(index.index().distrusted()); }
+}
 
     /** Drops the index, after packs were removed or index files rewritten. */
-    synchronized void clear() {
+    synchronized void clear() { keepSuspects();
         index = null;
     }
 }

@@ -37,10 +37,12 @@ import java.util.function.Predicate;
  */
 record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, LazyIndex index, WriteSettings writing) {
 
-    CheckReport check(PackSelection read, CheckProgress progress) {
+    CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
         Optional<RepositoryLock> lock = locks.lockSharedIfPermitted();
         try {
-            CheckReport report = new Checker(direct, progress).check(read);
+            Set<Id> suspects = index.suspects();
+CheckReport report = new Checker(direct, progress).check(pack -> read.includes(pack) || suspects.contains(pack), isThorough);
+index.checked(report.damagedPacks());
             lock.ifPresent(RepositoryLock::ensureHeld);
             lock.ifPresent(RepositoryLock::close);
             return report.withLockProblem(lock.flatMap(RepositoryLock::deletionProblem));
@@ -107,13 +109,15 @@ record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, La
         cached.backend().remove(Handle.of(FileKind.SNAPSHOT, snapshot.toString()));
     }
 
-    Optional<PruneResult> prune(PruneOptions pruning, Predicate<PrunePlan> consent) {
+    Optional<PruneResult> prune(PruneOptions pruning, Set<Id> damaged, Predicate<PrunePlan> consent) {
         RepositoryLock lock = locks.lockExclusive(FileKind.INDEX, FileKind.PACK);
         Optional<PruneResult> result;
         try (lock) {
-            var pruner = new Pruner(lock.fence(cached), lock);
-            PrunePlan plan = pruner.plan(pruning);
-            result = consent.test(plan) ? Optional.of(pruner.run(plan, writing)) : Optional.empty();
+            var pruner = new Pruner(lock.fence(cached), lock, damaged);
+try {
+PrunePlan plan = pruner.plan(pruning);
+result = consent.test(plan) ? Optional.of(pruner.run(plan, writing)) : Optional.empty();
+} catch (Problem e) { index.suspect(pruner.damagedPacks()); throw e; }
         } finally {
             index.clear();
         }

@@ -60,7 +60,10 @@ public final class Repository implements AutoCloseable {
     /** The tag of the snapshots in this repository that record what was stored in the {@link #nested} one. */
     public static final String NESTED_RECORD_TAG = "jangada-volume-run";
 
-    private final Backend direct;
+    /** A run of volume backups starts a writer for each volume, and lists the packs only this often. */
+private static final Duration PACK_LISTING_AGE = Duration.ofMinutes(10);
+
+private final Backend direct;
     private final Backend cached;
     private final UnlockedRepository unlocked;
     private final RepositoryOptions options;
@@ -68,9 +71,16 @@ public final class Repository implements AutoCloseable {
     private final LazyIndex index;
     private final Maintenance maintenance;
     private final Nesting nesting;
-    private @Nullable Repository nested;
+    private final DamageLog damageLog;
+private final DamageLog.Scope scope;
+private final AtomicLong packsListedAt = new AtomicLong(System.nanoTime() - PACK_LISTING_AGE.toNanos());
+private @Nullable Repository nested;
 
     private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options) {
+this(direct, opening, options, new DamageLog(new RecentFiles(direct, opening.key())), DamageLog.Scope.OUTER); }
+
+private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options, DamageLog damageLog, DamageLog.Scope scope) {
+this.damageLog = damageLog; this.scope = scope;
         this.direct = direct;
         this.unlocked = opening;
         this.options = options;
@@ -189,7 +199,7 @@ public final class Repository implements AutoCloseable {
      */
     public synchronized Optional<Repository> nested() {
         if (nested == null && nesting.exists()) {
-            nested = new Repository(nesting.backend(), nesting.unlocked(), options);
+            nested = new Repository(nesting.backend(), nesting.unlocked(), options, damageLog, DamageLog.Scope.NESTED);
         }
         return Optional.ofNullable(nested);
     }
@@ -285,7 +295,13 @@ public final class Repository implements AutoCloseable {
         return new RecentFiles(direct, unlocked.key());
     }
 
-    /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
+    /** Returns the damage that checks have found in the outer and the nested repository. Writers and prunes avoid its packs. */
+public DamageLog damageLog() { return damageLog; }
+
+/** Returns the packs that this process could not read or find, and that no {@link #check} has read since. */
+public Set<Id> suspectPacks() { return index.suspects(); }
+
+/** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
     public SigningKey statusKey() {
         return unlocked.key().derive("jangada status");
     }
@@ -312,18 +328,18 @@ public final class Repository implements AutoCloseable {
     }
 
     /**
-     * Starts writing a snapshot. Several writers can work at the same time.
+     * Starts writing a snapshot. Several writers can work at the same time. Data in packs that are missing or known to be corrupt is stored again.
      *
      * @param parentTree the root of an older snapshot, whose unchanged files need not be read again
      * @throws Problem if another client holds an exclusive lock
      */
     public SnapshotWriter write(Optional<Id> parentTree) {
-        return write(parentTree, options.writing(), locks().lockShared());
+        return write(parentTree, options.writing(), locks().lockShared(), true);
     }
 
-    /** Starts writing a snapshot as {@link #write}, with buffers of about 20 MB at most, for a process with a small heap. */
+    /** Starts writing a snapshot as {@link #write}, with buffers of about 20 MB at most, for a process with a small heap. It does not look for missing packs, so it is for data that is always new. */
     public SnapshotWriter writeWithSmallBuffers() {
-        return write(Optional.empty(), options.writing().withSmallBuffers(), locks().lockShared());
+        return write(Optional.empty(), options.writing().withSmallBuffers(), locks().lockShared(), false);
     }
 
     /**
@@ -332,13 +348,14 @@ public final class Repository implements AutoCloseable {
      * @param lock a shared lock, which is closed with the writer
      */
     public SnapshotWriter writeWithMediumBuffers(RepositoryLock lock) {
-        return write(Optional.empty(), options.writing().withMediumBuffers(), lock);
+        boolean isListingOld = System.nanoTime() - packsListedAt.get() >= PACK_LISTING_AGE.toNanos();
+return write(Optional.empty(), options.writing().withMediumBuffers(), lock, isListingOld);
     }
 
-    private SnapshotWriter write(Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock) {
+    private SnapshotWriter write(Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
         try {
             // Read under the lock, so that nothing of it is pruned until the snapshot is there.
-            MasterIndex fresh = index.reload();
+            MasterIndex fresh = indexForWriting(listsPacks);
             return new SnapshotWriter(
                     lock.fence(files()),
                     fresh,
@@ -353,7 +370,21 @@ public final class Repository implements AutoCloseable {
         }
     }
 
-    /**
+    /** Returns the current index, in which the packs that new snapshots must not rely on are marked. */
+private MasterIndex indexForWriting(boolean listsPacks) {
+    MasterIndex fresh = index.reload();
+    damageLog.read(scope).damage().packs().forEach(fresh::distrust);
+    if (listsPacks) {
+        // Taken before the listing, because other writers of this process add to the index.
+        var missing = new HashSet<>(fresh.packs());
+        direct.list(FileKind.PACK, (name, _) -> missing.remove(Id.parse(name)));
+        missing.forEach(fresh::distrust);
+        packsListedAt.set(System.nanoTime());
+    }
+    return fresh;
+}
+
+/**
      * Copies snapshots to another repository, with the blobs that are missing there. Snapshots that were copied before,
      * by Jangada or restic, are skipped. Takes a shared lock on both repositories.
      *
@@ -383,8 +414,9 @@ public final class Repository implements AutoCloseable {
         try {
             writing = target.locks().lockShared();
             var copier = new SnapshotCopier(
-                    files(), writing.fence(target.files()), writing, target.index::reload, target.options.writing());
-            List<CopiedSnapshot> copied = copier.copy(snapshots, each, damaged);
+                    files(), writing.fence(target.files()), writing, () -> target.indexForWriting(true), target.options.writing());
+            List<CopiedSnapshot> copied;
+try { copied = copier.copy(snapshots, each, damaged); } finally { index.suspect(copier.damagedPacks()); }
             reading.ifPresent(RepositoryLock::ensureHeld);
             writing.close();
             return new CopyResult(copied, writing.deletionProblem());
@@ -403,8 +435,19 @@ public final class Repository implements AutoCloseable {
 
     /** Checks the repository and reports progress. */
     public CheckReport check(PackSelection read, CheckProgress progress) {
-        return maintenance.check(read, progress);
-    }
+        return check(read, true, progress); }
+
+/**
+ * Checks the repository. The packs in the {@link #damageLog} and the {@link #suspectPacks} are always read, so that a good result never hides a bad one.
+ *
+ * @param isThorough whether all trees are read even if nothing suggests that data is lost
+ */
+public CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
+    DamageLog.State known = damageLog.read(scope);
+    return maintenance.check(
+        pack -> read.includes(pack) || known.damage().packs().contains(pack) || !known.unreadable().isEmpty(),
+        isThorough || !known.isEmpty(), progress);
+}
 
     /**
      * Rebuilds the index from the packs' headers if index files are corrupt or missing, or list packs that do not
@@ -448,7 +491,7 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if this user may not delete packs, index files and locks; then nothing was changed
      */
     public Optional<PruneResult> prune(PruneOptions pruning, Predicate<PrunePlan> consent) {
-        return maintenance.prune(pruning, consent);
+        return maintenance.prune(pruning, damageLog.read(scope).damage().packs(), consent);
     }
 
     /** Returns counts and sizes of what the repository holds. */

@@ -39,7 +39,7 @@ public record RepositoryInfo(
             packs[0]++;
             bytes[0] += size;
         });
-        Collection<Long> recent = repository.recent().list().values();
+        Collection<Long> recent = repository.recent().list().entrySet().stream().filter(file -> !DamageLog.isOwn(file.getKey())).map(Map.Entry::getValue).toList();
         return new RepositoryInfo(
                 repository.location(),
                 repository.configuration().id(),

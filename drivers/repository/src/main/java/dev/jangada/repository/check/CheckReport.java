@@ -34,7 +34,22 @@ public record CheckReport(
         return new CheckReport(findings, affected, snapshots, trees, packs, packsRead, bytesRead, lock);
     }
 
-    /** Whether nothing is corrupt. */
+    /** Returns the packs that are corrupt or missing. */
+public Set<Id> damagedPacks() {
+    var damaged = new HashSet<Id>();
+    for (CheckFinding finding : findings) {
+        if (finding instanceof CheckFinding.DamagedPack pack) { damaged.add(pack.pack()); }
+        else if (finding instanceof CheckFinding.MissingPack pack) { damaged.add(pack.pack()); }
+    }
+    return damaged;
+}
+
+/** Whether all damage is in data that no snapshot needs or that has an intact copy, so that a prune removes it. */
+public boolean isHealed() {
+    return affected.isEmpty() && findings.stream().noneMatch(CheckFinding.DamagedFile.class::isInstance);
+}
+
+/** Whether nothing is corrupt. */
     public boolean isIntact() {
         return affected.isEmpty() && findings.stream().noneMatch(CheckFinding::isDamage);
     }

@@ -71,6 +71,15 @@ public final class Checker {
      * @param read which packs to read completely
      */
     public CheckReport check(PackSelection read) {
+return check(read, true);
+}
+
+/**
+ * Runs the check.
+ *
+ * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
+ */
+public CheckReport check(PackSelection read, boolean isThorough) {
         // Snapshots first: everything they need was indexed before they were written.
         checkSnapshots();
         checkKeys();
@@ -81,10 +90,16 @@ public final class Checker {
         var blobs = new BlobReader(backend, files.key(), index);
         var survey = new TreeChecker(
                 blobs, backend.connections(), blob -> isReadable(index, blob), (id, why) -> badTree(index, id, why));
-        survey.read(snapshots.values().stream().map(Snapshot::tree).toList(), progress);
+        // A lost index file leaves packs that the index lacks, which is a finding.
+boolean readsTrees = isThorough || !findings.isEmpty() || !snapshots.values().stream().allMatch(snapshot -> index.contains(Blob.tree(snapshot.tree())));
+if (readsTrees) {
+ survey.read(snapshots.values().stream().map(Snapshot::tree).toList(), progress); 
+ // Reading a tree may have revealed a corrupt pack that was not selected.
+ index.distrusted().stream().filter(pack -> !read.includes(pack)).forEach(pack -> packs.checkPack(pack, index.blobs(pack)).ifPresent(this::addIfNew));
+}
+List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
         return new CheckReport(
-                List.copyOf(findings),
-                affected(survey),
+                List.copyOf(findings), affected,
                 snapshots.size() + damagedSnapshots.size(),
                 survey.trees(),
                 index.packs().size(),
@@ -93,7 +108,11 @@ public final class Checker {
                 Optional.empty());
     }
 
-    private void checkSnapshots() {
+    private void addIfNew(CheckFinding finding) {
+ if (!(finding instanceof CheckFinding.DamagedPack(Id pack, _, _)) || bad.stream().noneMatch(place -> place.pack().equals(pack))) { findings.add(finding); }
+}
+
+private void checkSnapshots() {
         Workers.forEach(files.list(FileKind.SNAPSHOT), backend.connections(), id -> {
             try {
                 snapshots.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
@@ -114,7 +133,9 @@ public final class Checker {
 
     private void checkRecentFiles() {
         var recent = new RecentFiles(backend, files.key());
-        Workers.forEach(recent.list().keySet(), backend.connections(), name -> {
+        // A check replaces a corrupt file of the damage log.
+List<String> names = recent.list().keySet().stream().filter(name -> !DamageLog.isOwn(name)).toList();
+Workers.forEach(names, backend.connections(), name -> {
             String path = Handle.of(FileKind.RECENT, name).path();
             try {
                 var _ = recent.read(name);
@@ -184,7 +205,7 @@ public final class Checker {
         });
     }
 
-    private static List<Blob> damaged(CheckFinding finding, List<PackedBlob> all) {
+    static List<Blob> damaged(CheckFinding finding, List<PackedBlob> all) {
         return finding instanceof CheckFinding.DamagedPack pack
                 ? pack.damaged()
                 : all.stream().map(PackedBlob::blob).toList();

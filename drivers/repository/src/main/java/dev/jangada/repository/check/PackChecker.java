@@ -23,12 +23,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the content of packs. */
-final class PackChecker {
+public final class PackChecker {
 
     private final Backend backend;
     private final EncryptionKey key;
 
-    PackChecker(Backend backend, EncryptionKey key) {
+    public PackChecker(Backend backend, EncryptionKey key) {
         this.backend = backend;
         this.key = key;
     }
@@ -93,7 +93,12 @@ final class PackChecker {
         }
     }
 
-    /** Returns the unreadable blobs of a pack that is known to be corrupt. */
+    /** Reads a complete pack, and returns the blobs that cannot be read from it. */
+public Set<Blob> lostBlobs(Id pack, List<PackedBlob> indexed) {
+    return checkPack(pack, indexed).map(finding -> Set.copyOf(Checker.damaged(finding, indexed))).orElse(Set.of());
+}
+
+/** Returns the unreadable blobs of a pack that is known to be corrupt. */
     List<Blob> unreadableBlobs(Id pack, List<PackedBlob> indexed) {
         var damaged = new ArrayList<Blob>();
         for (PackedBlob packed : indexed) {

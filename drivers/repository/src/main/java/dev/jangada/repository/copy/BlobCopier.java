@@ -53,7 +53,10 @@ final class BlobCopier {
         this.trees = new BoundedTreeReader(reader);
     }
 
-    /** Copies a tree and everything below it; trees that this copier has copied before are skipped. */
+    /** Returns the packs of the source that could not be read. */
+Set<Id> damagedPacks() { return index.distrusted(); }
+
+/** Copies a tree and everything below it; trees that this copier has copied before are skipped. */
     void copyTree(Id root) {
         Set<Id> packs = ConcurrentHashMap.newKeySet();
         Set<Id> level = Set.of(root);
@@ -146,7 +149,7 @@ final class BlobCopier {
         } catch (MissingFileException | TruncatedFileException e) {
             piece.forEach(this::copyFromElsewhere);
             return;
-        }
+        } catch (Problem e) { var _ = DamageReason.ofOrThrow(e); piece.forEach(this::copyFromElsewhere); return; }
         for (PackedBlob packed : piece) {
             try {
                 byte[] stored = BlobReader.decryptVerified(packed, bytes, (int) (packed.offset() - start), from.key());
@@ -163,6 +166,12 @@ final class BlobCopier {
 
     /** Loads the blob again, from other packs if necessary. */
     private void copyFromElsewhere(PackedBlob packed) {
-        writer.saveReserved(packed.blob(), reader.load(packed.blob()));
+        byte[] plain;
+try { plain = reader.load(packed.blob()); } catch (Problem e) {
+ // A read error of the disk concerns only the snapshots with this blob.
+ var _ = DamageReason.ofOrThrow(e);
+ throw e.with(ExitCode.CORRUPT);
+}
+writer.saveReserved(packed.blob(), plain);
     }
 }

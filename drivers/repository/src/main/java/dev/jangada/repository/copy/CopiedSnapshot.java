@@ -7,7 +7,7 @@ import dev.jangada.repository.format.Id;
  *
  * @param source its ID in the source repository
  * @param copy its ID in the target repository
- * @param existed whether the target had it already; then nothing was written
+ * @param existed whether the target had it already; then only data that is damaged there was written
  * @param newBlobs number of blobs that the target did not have
  * @param storedBytes size of the packs written for them, in bytes
  */

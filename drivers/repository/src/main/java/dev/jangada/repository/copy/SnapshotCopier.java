@@ -39,9 +39,13 @@ public final class SnapshotCopier {
     private final WriteSettings settings;
     private BlobWriter writer;
     private BlobCopier blobs;
+private final Set<Id> damagedPacks = new HashSet<>();
+
+/** Present if the target has corrupt or missing packs, so that its snapshots may be incomplete. */
+private final Optional<BlobReader> damagedTarget;
     /** The target's snapshots by their original IDs. */
     private final Map<Id, List<Existing>> there = new HashMap<>();
-    /** The root trees that are complete in the target. */
+    /** The root trees of the target's snapshots. */
     private final Set<Id> roots = new HashSet<>();
 
     /**
@@ -64,7 +68,9 @@ public final class SnapshotCopier {
         this.lock = lock;
         this.toIndex = toIndex;
         this.settings = settings;
-        this.writer = new BlobWriter(to, toIndex.get(), settings);
+        MasterIndex index = toIndex.get();
+this.damagedTarget = index.distrusted().isEmpty() ? Optional.empty() : Optional.of(new BlobReader(to.backend(), to.key(), index));
+this.writer = new BlobWriter(to, index, settings);
         this.blobs = new BlobCopier(from, writer, to.key());
     }
 
@@ -83,7 +89,7 @@ public final class SnapshotCopier {
         try {
             readTargetSnapshots();
             var done = new ArrayList<CopiedSnapshot>();
-            for (Chosen chosen : oldestFirst(snapshots)) {
+            for (Chosen chosen : oldestFirst(snapshots, damaged)) {
                 CopiedSnapshot copied;
                 try {
                     copied = copy(chosen);
@@ -108,8 +114,11 @@ public final class SnapshotCopier {
         }
     }
 
-    /** After a failure, blobs are reserved and trees are marked as seen that were never stored, and a later snapshot may need them. */
-    private void startAfresh() {
+    /** Returns the packs of the source that could not be read. */
+public Set<Id> damagedPacks() { damagedPacks.addAll(blobs.damagedPacks()); return Set.copyOf(damagedPacks); }
+
+/** After a failure, blobs are reserved and trees are marked as seen that were never stored, and a later snapshot may need them. */
+    private void startAfresh() { damagedPacks.addAll(blobs.damagedPacks());
         writer.abandon();
         writer = new BlobWriter(to, toIndex.get(), settings);
         blobs = new BlobCopier(from, writer, to.key());
@@ -120,9 +129,9 @@ public final class SnapshotCopier {
         Workers.forEach(to.list(FileKind.SNAPSHOT), to.backend().connections(), id -> {
             try {
                 note(id, to.read(FileKind.SNAPSHOT, id));
-            } catch (MalformedException e) {
-                throw to.damaged(FileKind.SNAPSHOT, id, e);
-            }
+            } catch (MalformedException copiedAgain) {
+// A check of the target reports it.
+return; }
         });
     }
 
@@ -136,14 +145,14 @@ public final class SnapshotCopier {
         roots.add(Snapshot.parse(document).tree());
     }
 
-    private List<Chosen> oldestFirst(Collection<Id> snapshots) {
+    private List<Chosen> oldestFirst(Collection<Id> snapshots, BiConsumer<Id, Problem> damaged) {
         var chosen = new ArrayList<Chosen>();
         for (Id id : snapshots) {
             try {
                 byte[] document = from.read(FileKind.SNAPSHOT, id);
                 chosen.add(new Chosen(id, document, Snapshot.parse(document)));
             } catch (MalformedException e) {
-                throw from.damaged(FileKind.SNAPSHOT, id, e);
+                damaged.accept(id, from.damaged(FileKind.SNAPSHOT, id, e));
             }
         }
         chosen.sort(Comparator.comparing(each -> each.snapshot().time()));
@@ -153,29 +162,35 @@ public final class SnapshotCopier {
     private CopiedSnapshot copy(Chosen chosen) {
         try {
             Optional<Id> before = findCopy(chosen);
-            if (before.isPresent()) {
-                return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0);
-            }
-            long blobsBefore = writer.newBlobs();
-            long bytesBefore = writer.storedBytes();
             Id root = chosen.snapshot().tree();
-            // All blobs of the target's own snapshots exist there.
-            if (!roots.contains(root)) {
-                blobs.copyTree(root);
-            }
-            writer.flush();
+boolean isComplete = roots.contains(root) && isIntactInTarget(root);
+if (before.isPresent() && isComplete) { return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0); }
+long blobsBefore = writer.newBlobs();
+long bytesBefore = writer.storedBytes();
+if (!isComplete) { blobs.copyTree(root); }
+writer.flush();
             lock.ensureHeld();
-            byte[] document = SnapshotCopy.of(chosen.document(), chosen.id());
-            Id id = to.save(FileKind.SNAPSHOT, document);
-            note(id, document);
+            Id id = before.isPresent() ? before.get() : saveCopy(chosen);
             return new CopiedSnapshot(
-                    chosen.id(), id, false, writer.newBlobs() - blobsBefore, writer.storedBytes() - bytesBefore);
+                    chosen.id(), id, before.isPresent(), writer.newBlobs() - blobsBefore, writer.storedBytes() - bytesBefore);
         } catch (MalformedException e) {
             throw from.damaged(FileKind.SNAPSHOT, chosen.id(), e);
         }
     }
 
-    private Optional<Id> findCopy(Chosen chosen) throws MalformedException {
+    private Id saveCopy(Chosen chosen) throws MalformedException {
+byte[] document = SnapshotCopy.of(chosen.document(), chosen.id());
+Id id = to.save(FileKind.SNAPSHOT, document);
+note(id, document);
+return id;
+}
+
+private boolean isIntactInTarget(Id root) {
+try { return damagedTarget.map(reader -> reader.isIndexed(root)).orElse(true); }
+catch (Problem e) { var _ = DamageReason.ofOrThrow(e); return false; }
+}
+
+private Optional<Id> findCopy(Chosen chosen) throws MalformedException {
         Id persistent = SnapshotCopy.persistentId(chosen.document(), chosen.id());
         for (Existing existing : there.getOrDefault(persistent, List.of())) {
             if (SnapshotCopy.isSame(existing.document(), chosen.document())) {

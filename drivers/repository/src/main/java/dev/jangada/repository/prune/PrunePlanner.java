@@ -39,7 +39,7 @@ final class PrunePlanner {
         var unused = new HashSet<Id>();
         var keep = new HashSet<Id>();
         var partly = new ArrayList<Candidate>();
-        var small = new ArrayList<Candidate>();
+        var small = new ArrayList<Candidate>(); var salvaged = new ArrayList<Candidate>();
         long usedBytes = 0;
         long unusedBytes = 0;
         for (Id pack : index.packs()) {
@@ -51,7 +51,13 @@ final class PrunePlanner {
                 unused.add(pack);
                 continue;
             }
-            if (size == null || size != PackHeader.packLength(all)) {
+            if (size != null && used.knownAsDamaged(pack)) {
+    // A corrupt pack is replaced as soon as nothing is lost by that. Until then it stays, and does not stop the prune.
+    if (needed.stream().map(PackedBlob::blob).anyMatch(used.lostIn(pack)::contains)) { keep.add(pack); }
+    else { salvaged.add(new Candidate(pack, PackHeader.packLength(needed), size)); }
+    continue;
+}
+if (size == null || size != PackHeader.packLength(all)) { index.distrust(pack);
                 throw used.damaged("pack " + pack.brief());
             }
             var candidate = new Candidate(pack, PackHeader.packLength(needed), size);
@@ -72,6 +78,7 @@ final class PrunePlanner {
                         .mapToLong(pack -> sizes.getOrDefault(pack, 0L))
                         .sum();
         var repack = choose(partly, small, keep, unusedBytes, (long) (usedBytes * options.maxUnused()));
+if (options.equals(PruneOptions.UNUSED_PACKS_ONLY)) { salvaged.forEach(candidate -> keep.add(candidate.pack())); } else { repack.addAll(salvaged); }
         return new PrunePlan(
                 unlisted,
                 unused,
@@ -109,7 +116,7 @@ final class PrunePlanner {
     private record Candidate(Id pack, long usedBytes, long size) {
 
         long unusedBytes() {
-            return size - usedBytes;
+            return Math.max(0, size - usedBytes);
         }
 
         double share() {

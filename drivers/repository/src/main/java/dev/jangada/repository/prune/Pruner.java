@@ -56,15 +56,19 @@ public final class Pruner {
      * Creates a prune.
      *
      * @param lock an exclusive lock, held until the prune has ended
+     * @param damaged the packs that are known to be corrupt or missing
      */
-    public Pruner(EncryptedFiles files, RepositoryLock lock) {
+    public Pruner(EncryptedFiles files, RepositoryLock lock, Set<Id> damaged) {
         this.files = files;
         this.backend = files.backend();
         this.lock = lock;
         this.oldIndexFiles = files.list(FileKind.INDEX);
         this.index = IndexLoader.load(files, oldIndexFiles, found::note);
-        this.used = new UsedBlobs(backend, index, new BlobReader(backend, files.key(), index));
-    }
+        damaged.forEach(index::distrust);
+this.used = new UsedBlobs(backend, index, new BlobReader(backend, files.key(), index), new PackChecker(backend, files.key())); }
+
+/** Returns the packs that are known to be corrupt or missing, including those that this prune has come across. */
+public Set<Id> damagedPacks() { return index.distrusted(); }
 
     /**
      * Plans the prune.
@@ -206,18 +210,14 @@ public final class Pruner {
         for (PackedBlob packed : used.neededFrom(pack, index.blobs(pack))) {
             var handle =
                     new Handle(FileKind.PACK, pack.toString(), packed.blob().type() == BlobType.TREE);
-            byte[] encrypted = backend.load(handle, packed.offset(), packed.length());
-            try {
-                // Verified, so that corrupt data is not copied.
-                BlobReader.decryptVerified(packed, encrypted, 0, files.key());
-            } catch (MalformedException e) {
-                throw new Problem(
-                        e,
-                        ExitCode.CORRUPT,
-                        RepositoryMessage.PRUNE_UNSOUND,
-                        backend.location(),
-                        "pack " + pack.brief());
-            }
+            byte[] encrypted;
+try {
+encrypted = backend.load(handle, packed.offset(), packed.length());
+// Verified, so that corrupt data is not copied.
+BlobReader.decryptVerified(packed, encrypted, 0, files.key());
+} catch (MalformedException | MissingFileException | TruncatedFileException e) {
+index.distrust(pack);
+throw new Problem(e, ExitCode.CORRUPT, RepositoryMessage.PRUNE_UNSOUND, backend.location(), "pack " + pack.brief()); }
             writer.add(packed.blob(), encrypted, packed.uncompressedLength());
         }
     }

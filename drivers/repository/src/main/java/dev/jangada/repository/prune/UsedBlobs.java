@@ -27,16 +27,19 @@ final class UsedBlobs {
 
     private final Backend backend;
     private final MasterIndex index;
+private final Set<Id> damaged;
     private final BoundedTreeReader trees;
-    private final BitSet used = new BitSet();
+    private final PackChecker checker;
+private final BitSet used = new BitSet();
+private final Map<Id, Set<Blob>> lost = new ConcurrentHashMap<>();
     private final Map<Id, PackQuality> worths = new ConcurrentHashMap<>();
-    private final Comparator<BlobLocation> bestFirst = Comparator.comparing((BlobLocation place) -> worth(place.pack()))
+    private final Comparator<BlobLocation> bestFirst = Comparator.comparing((BlobLocation place) -> knownAsDamaged(place.pack())).thenComparing(place -> worth(place.pack()))
             .thenComparing(BlobLocation::pack)
             .thenComparingLong(place -> place.packed().offset());
 
-    UsedBlobs(Backend backend, MasterIndex index, BlobReader blobs) {
+    UsedBlobs(Backend backend, MasterIndex index, BlobReader blobs, PackChecker checker) { this.checker = checker;
         this.backend = backend;
-        this.index = index;
+        this.index = index; this.damaged = index.distrusted();
         this.trees = new BoundedTreeReader(blobs);
     }
 
@@ -73,8 +76,7 @@ final class UsedBlobs {
     }
 
     /**
-     * Returns the blobs that are needed from a pack. Of a blob that is in several packs, only the copy in the best pack
-     * counts (see {@link PackQuality}), independent of the order of index files. So packs that an earlier prune has
+     * Returns the blobs that are needed from a pack. Of a blob that is in several packs, only the intact copy in the best pack counts (see {@link PackQuality}), independent of the order of index files. So packs that an earlier prune has
      * rewritten are not rewritten again because the originals are under retention.
      *
      * <p>Once a blob has been copied to a new, indexed pack, it is no longer needed from the old one.
@@ -91,8 +93,24 @@ final class UsedBlobs {
 
     private BlobLocation place(Blob blob) {
         List<BlobLocation> places = index.find(blob);
-        return places.size() == 1 ? places.getFirst() : Collections.min(places, bestFirst);
+        if (places.size() == 1) { return places.getFirst(); }
+// The other copies are deleted, so the chosen one must be intact, whatever is known about its pack.
+List<BlobLocation> ranked = places.stream().sorted(bestFirst).toList();
+return ranked.stream().filter(place -> !lostIn(place.pack()).contains(blob)).findFirst().orElse(ranked.getFirst());
+}
+
+/** Whether a pack was known to be corrupt or missing before the prune. */
+boolean knownAsDamaged(Id pack) { return damaged.contains(pack); }
+
+/** Returns the blobs that cannot be read from a pack. Reads it once, and not from the cache. */
+Set<Blob> lostIn(Id pack) {
+    Set<Blob> known = lost.get(pack);
+    if (known == null) {
+        known = checker.lostBlobs(pack, index.blobs(pack));
+        lost.put(pack, known);
     }
+    return known;
+}
 
     /** Computed for all packs with needed blobs during planning, and constant afterwards. */
     private PackQuality worth(Id pack) {

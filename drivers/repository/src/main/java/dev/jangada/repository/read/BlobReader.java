@@ -111,14 +111,18 @@ public final class BlobReader {
                     blob.id().brief());
         }
         Exception last = null;
-        for (BlobLocation place : places) {
-            try {
-                return load(place, decoder);
-            } catch (MalformedException | MissingFileException | TruncatedFileException e) {
-                last = e;
-            }
-        }
-        throw new Problem(
+        for (BlobLocation place : intactFirst(places)) {
+    try { return load(place, decoder); }
+    catch (MalformedException | MissingFileException | TruncatedFileException e) { last = e; }
+    catch (Problem e) {
+        // A bad sector must not hide another copy.
+        var _ = DamageReason.ofOrThrow(e);
+        last = e;
+    }
+    index.distrust(place.pack());
+}
+        if (last instanceof Problem unreadable) { throw unreadable; }
+throw new Problem(
                 last,
                 ExitCode.CORRUPT,
                 RepositoryMessage.BLOB_DAMAGED,
@@ -128,7 +132,11 @@ public final class BlobReader {
                 last == null ? "" : DamageReason.of(last));
     }
 
-    private <T> T load(BlobLocation place, Decoder<T> decoder) throws MalformedException {
+    private List<BlobLocation> intactFirst(List<BlobLocation> places) {
+    return places.size() == 1 ? places : places.stream().sorted(Comparator.comparing(place -> index.isDistrusted(place.pack()))).toList();
+}
+
+private <T> T load(BlobLocation place, Decoder<T> decoder) throws MalformedException {
         PackedBlob packed = place.packed();
         var handle =
                 new Handle(FileKind.PACK, place.pack().toString(), packed.blob().type() == BlobType.TREE);
@@ -226,7 +234,7 @@ public final class BlobReader {
     }
 
     /**
-     * Whether the index has a directory and everything below it.
+     * Whether the index has a directory and everything below it, in packs that are not known to be corrupt or missing.
      *
      * @throws Problem if a directory cannot be read
      */
@@ -236,9 +244,8 @@ public final class BlobReader {
             if (blob.type() == BlobType.TREE) {
                 left.push(blob.id());
             }
-            return index.contains(blob);
-        };
-        boolean isComplete = index.contains(Blob.tree(root));
+            return index.isReusable(blob); };
+        boolean isComplete = index.isReusable(Blob.tree(root));
         while (isComplete && !left.isEmpty()) {
             Id tree = left.pop();
             try {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks which blobs need not be written: those in the index, and those that this writer has reserved but that are not
+ * Tracks which blobs need not be written: those in an intact pack of the index, and those that this writer has reserved but that are not
  * yet in a saved index file. Other writers do not rely on the latter, because this one may fail.
  */
 final class PendingBlobs {
@@ -24,12 +24,12 @@ final class PendingBlobs {
 
     /** Reserves a blob; false if it need not be written. */
     synchronized boolean reserve(Blob blob) {
-        return !index.contains(blob) && reserved.add(blob);
+        return !index.isReusable(blob) && reserved.add(blob);
     }
 
     /** Whether a blob is indexed or reserved. */
     synchronized boolean contains(Blob blob) {
-        return index.contains(blob) || reserved.contains(blob);
+        return index.isReusable(blob) || reserved.contains(blob);
     }
 
     /** Records that a saved index file contains these packs. */
