@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -41,8 +42,9 @@ record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, La
         Optional<RepositoryLock> lock = locks.lockSharedIfPermitted();
         try {
             Set<Id> suspects = index.suspects();
-CheckReport report = new Checker(direct, progress).check(pack -> read.includes(pack) || suspects.contains(pack), isThorough);
-index.checked(report.damagedPacks());
+            CheckReport report = new Checker(direct, progress)
+                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough);
+            index.checked(report.damagedPacks());
             lock.ifPresent(RepositoryLock::ensureHeld);
             lock.ifPresent(RepositoryLock::close);
             return report.withLockProblem(lock.flatMap(RepositoryLock::deletionProblem));
@@ -114,10 +116,13 @@ index.checked(report.damagedPacks());
         Optional<PruneResult> result;
         try (lock) {
             var pruner = new Pruner(lock.fence(cached), lock, damaged);
-try {
-PrunePlan plan = pruner.plan(pruning);
-result = consent.test(plan) ? Optional.of(pruner.run(plan, writing)) : Optional.empty();
-} catch (Problem e) { index.suspect(pruner.damagedPacks()); throw e; }
+            try {
+                PrunePlan plan = pruner.plan(pruning);
+                result = consent.test(plan) ? Optional.of(pruner.run(plan, writing)) : Optional.empty();
+            } catch (Problem e) {
+                index.suspect(pruner.damagedPacks());
+                throw e;
+            }
         } finally {
             index.clear();
         }

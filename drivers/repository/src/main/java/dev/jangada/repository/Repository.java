@@ -17,6 +17,7 @@ import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.copy.SnapshotCopier;
 import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.documents.StatusFile;
@@ -40,9 +41,12 @@ import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -61,9 +65,9 @@ public final class Repository implements AutoCloseable {
     public static final String NESTED_RECORD_TAG = "jangada-volume-run";
 
     /** A run of volume backups starts a writer for each volume, and lists the packs only this often. */
-private static final Duration PACK_LISTING_AGE = Duration.ofMinutes(10);
+    private static final Duration PACK_LISTING_AGE = Duration.ofMinutes(10);
 
-private final Backend direct;
+    private final Backend direct;
     private final Backend cached;
     private final UnlockedRepository unlocked;
     private final RepositoryOptions options;
@@ -72,15 +76,22 @@ private final Backend direct;
     private final Maintenance maintenance;
     private final Nesting nesting;
     private final DamageLog damageLog;
-private final DamageLog.Scope scope;
-private final AtomicLong packsListedAt = new AtomicLong(System.nanoTime() - PACK_LISTING_AGE.toNanos());
-private @Nullable Repository nested;
+    private final DamageLog.Scope scope;
+    private final AtomicLong packsListedAt = new AtomicLong(System.nanoTime() - PACK_LISTING_AGE.toNanos());
+    private @Nullable Repository nested;
 
     private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options) {
-this(direct, opening, options, new DamageLog(new RecentFiles(direct, opening.key())), DamageLog.Scope.OUTER); }
+        this(direct, opening, options, new DamageLog(new RecentFiles(direct, opening.key())), DamageLog.Scope.OUTER);
+    }
 
-private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options, DamageLog damageLog, DamageLog.Scope scope) {
-this.damageLog = damageLog; this.scope = scope;
+    private Repository(
+            Backend direct,
+            UnlockedRepository opening,
+            RepositoryOptions options,
+            DamageLog damageLog,
+            DamageLog.Scope scope) {
+        this.damageLog = damageLog;
+        this.scope = scope;
         this.direct = direct;
         this.unlocked = opening;
         this.options = options;
@@ -296,12 +307,21 @@ this.damageLog = damageLog; this.scope = scope;
     }
 
     /** Returns the damage that checks have found in the outer and the nested repository. Writers and prunes avoid its packs. */
-public DamageLog damageLog() { return damageLog; }
+    public DamageLog damageLog() {
+        return damageLog;
+    }
 
-/** Returns the packs that this process could not read or find, and that no {@link #check} has read since. */
-public Set<Id> suspectPacks() { return index.suspects(); }
+    /** Returns the packs that this process could not read or find, and that no {@link #check} has read since. */
+    public Set<Id> suspectPacks() {
+        return index.suspects();
+    }
 
-/** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
+    /** Whether the {@link #nested} repository has {@link #suspectPacks}. Makes no request. */
+    public synchronized boolean hasSuspectNestedPacks() {
+        return nested != null && !nested.suspectPacks().isEmpty();
+    }
+
+    /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
     public SigningKey statusKey() {
         return unlocked.key().derive("jangada status");
     }
@@ -349,10 +369,11 @@ public Set<Id> suspectPacks() { return index.suspects(); }
      */
     public SnapshotWriter writeWithMediumBuffers(RepositoryLock lock) {
         boolean isListingOld = System.nanoTime() - packsListedAt.get() >= PACK_LISTING_AGE.toNanos();
-return write(Optional.empty(), options.writing().withMediumBuffers(), lock, isListingOld);
+        return write(Optional.empty(), options.writing().withMediumBuffers(), lock, isListingOld);
     }
 
-    private SnapshotWriter write(Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
+    private SnapshotWriter write(
+            Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
         try {
             // Read under the lock, so that nothing of it is pruned until the snapshot is there.
             MasterIndex fresh = indexForWriting(listsPacks);
@@ -371,20 +392,20 @@ return write(Optional.empty(), options.writing().withMediumBuffers(), lock, isLi
     }
 
     /** Returns the current index, in which the packs that new snapshots must not rely on are marked. */
-private MasterIndex indexForWriting(boolean listsPacks) {
-    MasterIndex fresh = index.reload();
-    damageLog.read(scope).damage().packs().forEach(fresh::distrust);
-    if (listsPacks) {
-        // Taken before the listing, because other writers of this process add to the index.
-        var missing = new HashSet<>(fresh.packs());
-        direct.list(FileKind.PACK, (name, _) -> missing.remove(Id.parse(name)));
-        missing.forEach(fresh::distrust);
-        packsListedAt.set(System.nanoTime());
+    private MasterIndex indexForWriting(boolean listsPacks) {
+        MasterIndex fresh = index.reload();
+        damageLog.read(scope).damage().packs().forEach(fresh::distrust);
+        if (listsPacks) {
+            // Taken before the listing, because other writers of this process add to the index.
+            var missing = new HashSet<>(fresh.packs());
+            direct.list(FileKind.PACK, (name, _) -> missing.remove(Id.parse(name)));
+            missing.forEach(fresh::distrust);
+            packsListedAt.set(System.nanoTime());
+        }
+        return fresh;
     }
-    return fresh;
-}
 
-/**
+    /**
      * Copies snapshots to another repository, with the blobs that are missing there. Snapshots that were copied before,
      * by Jangada or restic, are skipped. Takes a shared lock on both repositories.
      *
@@ -414,9 +435,17 @@ private MasterIndex indexForWriting(boolean listsPacks) {
         try {
             writing = target.locks().lockShared();
             var copier = new SnapshotCopier(
-                    files(), writing.fence(target.files()), writing, () -> target.indexForWriting(true), target.options.writing());
+                    files(),
+                    writing.fence(target.files()),
+                    writing,
+                    () -> target.indexForWriting(true),
+                    target.options.writing());
             List<CopiedSnapshot> copied;
-try { copied = copier.copy(snapshots, each, damaged); } finally { index.suspect(copier.damagedPacks()); }
+            try {
+                copied = copier.copy(snapshots, each, damaged);
+            } finally {
+                index.suspect(copier.damagedPacks());
+            }
             reading.ifPresent(RepositoryLock::ensureHeld);
             writing.close();
             return new CopyResult(copied, writing.deletionProblem());
@@ -435,19 +464,23 @@ try { copied = copier.copy(snapshots, each, damaged); } finally { index.suspect(
 
     /** Checks the repository and reports progress. */
     public CheckReport check(PackSelection read, CheckProgress progress) {
-        return check(read, true, progress); }
+        return check(read, true, progress);
+    }
 
-/**
- * Checks the repository. The packs in the {@link #damageLog} and the {@link #suspectPacks} are always read, so that a good result never hides a bad one.
- *
- * @param isThorough whether all trees are read even if nothing suggests that data is lost
- */
-public CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
-    DamageLog.State known = damageLog.read(scope);
-    return maintenance.check(
-        pack -> read.includes(pack) || known.damage().packs().contains(pack) || !known.unreadable().isEmpty(),
-        isThorough || !known.isEmpty(), progress);
-}
+    /**
+     * Checks the repository. The packs in the {@link #damageLog} and the {@link #suspectPacks} are always read, so that a good result never hides a bad one.
+     *
+     * @param isThorough whether all trees are read even if nothing suggests that data is lost
+     */
+    public CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
+        DamageLog.State known = damageLog.read(scope);
+        return maintenance.check(
+                pack -> read.includes(pack)
+                        || known.damage().packs().contains(pack)
+                        || !known.unreadable().isEmpty(),
+                isThorough || !known.isEmpty(),
+                progress);
+    }
 
     /**
      * Rebuilds the index from the packs' headers if index files are corrupt or missing, or list packs that do not

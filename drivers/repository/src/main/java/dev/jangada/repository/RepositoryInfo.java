@@ -2,7 +2,9 @@ package dev.jangada.repository;
 
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.documents.DamageLog;
 import java.util.Collection;
+import java.util.Map;
 
 /**
  * Counts and sizes of what a repository holds.
@@ -39,7 +41,10 @@ public record RepositoryInfo(
             packs[0]++;
             bytes[0] += size;
         });
-        Collection<Long> recent = repository.recent().list().entrySet().stream().filter(file -> !DamageLog.isOwn(file.getKey())).map(Map.Entry::getValue).toList();
+        Collection<Long> recent = repository.recent().list().entrySet().stream()
+                .filter(file -> !DamageLog.isOwn(file.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
         return new RepositoryInfo(
                 repository.location(),
                 repository.configuration().id(),

@@ -95,8 +95,7 @@ enum BackupCommandMessage implements Message {
     EVIDENCE_FORGOTTEN,
     EXPORTED_SETTINGS,
     ETCD_UNCONFIGURED,
-    HEAD_DRILL,
-    COPY_DAMAGED;
+    HEAD_DRILL;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

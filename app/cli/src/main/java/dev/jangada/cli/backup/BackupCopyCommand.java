@@ -1,12 +1,9 @@
 package dev.jangada.cli.backup;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
-import dev.jangada.backup.changes.ChangeLog;
-import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.changes.ChangesMessage;
 import dev.jangada.backup.changes.Point;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
@@ -16,20 +13,19 @@ import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.operations.access.PassphraseSource;
+import dev.jangada.operations.maintenance.CopyBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.copy.CopiedSnapshot;
-import dev.jangada.repository.copy.CopyResult;
-import dev.jangada.volumes.maintenance.SecondCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,107 +80,62 @@ final class BackupCopyCommand implements Callable<Integer> {
         if (second.isSamePlace(access.cluster(jangada).repository().location())) {
             throw new Problem(ExitCode.USAGE, BackupCommandMessage.COPY_TO_ITSELF, second);
         }
+        ObjectNode json = BackupJson.document();
+        var rendering = new Rendering(json.putArray("copies"));
+        CopyBackups.Result result;
+        String location;
         try (Repository repository = use.open(jangada);
-                Repository target = access.cluster(jangada).repository().open(second, passphrase)) {
-            var backups = new Backups(repository);
-            Optional<String> whose = whose(backups);
-            var passed = new AtomicInteger();
-            List<Backup> wanted = ids.isEmpty()
-                    ? backups.list(whose, (id, damaged) -> {
-                        passed.incrementAndGet();
-                        terminal.warn(damaged);
-                    })
-                    : ids.stream().map(id -> use.find(jangada, backups, id)).toList();
-            ObjectNode json = BackupJson.document();
-            var copies = json.putArray("copies");
-            var lost = new ArrayList<Problem>();
-            CopyResult result = backups.copy(
-                    target,
-                    wanted,
-                    copied -> {
-                        if (output.isJson()) {
-                            copies.addObject()
-                                    .put("id", copied.source().toString())
-                                    .put("copy", copied.copy().toString())
-                                    .put("wasThere", copied.existed())
-                                    .put("storedBytes", copied.storedBytes());
-                        } else {
-                            text(copied);
-                        }
-                    },
-                    (id, problem) -> lost.add(new Problem(
-                            problem, ExitCode.CORRUPT, BackupCommandMessage.COPY_DAMAGED, id.brief(), problem)));
-            for (String cluster : ids.isEmpty() ? ChangeLog.clusters(repository) : List.<String>of()) {
-                if (whose.isEmpty() || whose.get().equals(cluster)) {
-                    try {
-                        ChangeLogCopy.copy(repository, target, cluster, problem -> {
-                                    if (problem.exitCode() == ExitCode.CORRUPT
-                                            || problem.exitCode() == ExitCode.INCOMPLETE) {
-                                        passed.incrementAndGet();
-                                    }
-                                    terminal.warn(problem);
-                                })
-                                .ifPresent(end -> copiedChanges(json, cluster, end));
-                    } catch (Problem problem) {
-                        if (problem.exitCode() != ExitCode.CORRUPT) {
-                            throw problem;
-                        }
-                        lost.add(problem);
-                    }
-                }
-            }
-            SecondCopy volumes = copyVolumes(repository, target, whose, ids.isEmpty() ? List.of() : wanted, json);
-            passed.addAndGet(volumes.damaged().size());
-            lost.addAll(volumes.lost());
-            if (output.isJson()) {
-                JsonOutput.print(terminal, json);
-            } else if (wanted.isEmpty()) {
-                BackupListCommand.printNone(jangada, use, backups, whose);
-            }
-            result.lockProblem().ifPresent(terminal::warn);
-            if (!lost.isEmpty()) {
-                terminal.out().flush();
-                lost.forEach(terminal::warn);
-                return ExitCode.CORRUPT.code();
-            }
-            // One that cannot be read may be a backup that is not copied.
-            return (passed.get() == 0 ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
+                rendering) {
+            location = repository.location();
+            result = new CopyBackups(use.cluster(jangada), repository, second, passphrase)
+                    .run(new CopyBackups.Request(ids, allClusters), rendering);
         }
-    }
-
-    private SecondCopy copyVolumes(
-            Repository source, Repository target, Optional<String> whose, List<Backup> named, ObjectNode json) {
-        Terminal terminal = jangada.terminal();
+        result.changes().forEach((cluster, end) -> copiedChanges(json, cluster, end));
+        copiedVolumes(json, result.volumes());
+        if (output.isJson()) {
+            JsonOutput.print(terminal, json);
+        } else if (result.backups().isEmpty() && result.lost().isEmpty()) {
+            printNone(location, result);
+        }
         terminal.out().flush();
-        SecondCopy copy;
-        try (Progress progress = Progress.start(terminal)) {
-            var done = new AtomicInteger();
-            copy = SecondCopy.copy(
-                    source,
-                    target,
-                    whose,
-                    named,
-                    _ -> progress.stage(terminal.text(VolumeDataMessage.COPYING_VOLUMES, done.incrementAndGet())));
-        }
-        copy.damaged().forEach(terminal::warn);
-        copy.locks().forEach(terminal::warn);
-        long existing = copy.copies().size() - copy.added();
-        if (!copy.copies().isEmpty() && output.isJson()) {
-            json.putObject("volumes")
-                    .put("copied", copy.added())
-                    .put("wereThere", existing)
-                    .put("storedBytes", copy.storedBytes());
-        } else if (!copy.copies().isEmpty()) {
-            terminal.say(VolumeDataMessage.VOLUMES_COPIED, copy.added(), existing, terminal.size(copy.storedBytes()));
-        }
-        return copy;
+        Stream.of(result.warnings(), result.skipped(), result.lost())
+                .flatMap(List::stream)
+                .forEach(terminal::warn);
+        return result.exitCode().code();
     }
 
-    /** The cluster whose backups are copied if none is named. */
-    private Optional<String> whose(Backups backups) {
-        return allClusters || !ids.isEmpty()
-                ? Optional.empty()
-                : use.cluster(jangada).backups().clusterIn(backups);
+    private void printNone(String where, CopyBackups.Result result) {
+        String next = use.followUp(jangada, "jangada", "backup", "create");
+        if (result.cluster().isEmpty() || result.clusters().isEmpty()) {
+            jangada.terminal().note(BackupCommandMessage.NO_BACKUPS, where, next);
+        } else {
+            jangada.terminal()
+                    .note(
+                            BackupCommandMessage.NO_BACKUPS_OF,
+                            where,
+                            result.cluster().get(),
+                            String.join(", ", result.clusters()),
+                            next);
+        }
+    }
+
+    private void copiedVolumes(ObjectNode json, List<CopiedSnapshot> volumes) {
+        long existing = volumes.stream().filter(CopiedSnapshot::existed).count();
+        long added = volumes.size() - existing;
+        long bytes = volumes.stream().mapToLong(CopiedSnapshot::storedBytes).sum();
+        if (!volumes.isEmpty() && output.isJson()) {
+            json.putObject("volumes")
+                    .put("copied", added)
+                    .put("wereThere", existing)
+                    .put("storedBytes", bytes);
+        } else if (!volumes.isEmpty()) {
+            jangada.terminal()
+                    .say(
+                            VolumeDataMessage.VOLUMES_COPIED,
+                            added,
+                            existing,
+                            jangada.terminal().size(bytes));
+        }
     }
 
     private void copiedChanges(ObjectNode json, String cluster, Point end) {
@@ -206,5 +157,46 @@ final class BackupCopyCommand implements Callable<Integer> {
                 copied.source().brief(),
                 copied.copy().brief(),
                 terminal.size(copied.storedBytes()));
+    }
+
+    /** Counts the volume backups in a progress line, and prints each backup. */
+    private final class Rendering implements CopyBackups.Listener, AutoCloseable {
+        private final ArrayNode copies;
+        private @Nullable Progress progress;
+        private int volumes;
+
+        Rendering(ArrayNode copies) {
+            this.copies = copies;
+        }
+
+        @Override
+        public void volume(CopiedSnapshot copied) {
+            if (progress == null) {
+                progress = Progress.start(jangada.terminal());
+            }
+            progress.stage(jangada.terminal().text(VolumeDataMessage.COPYING_VOLUMES, ++volumes));
+        }
+
+        @Override
+        public void backup(CopiedSnapshot copied) {
+            close();
+            if (output.isJson()) {
+                copies.addObject()
+                        .put("id", copied.source().toString())
+                        .put("copy", copied.copy().toString())
+                        .put("wasThere", copied.existed())
+                        .put("storedBytes", copied.storedBytes());
+            } else {
+                text(copied);
+            }
+        }
+
+        @Override
+        public void close() {
+            if (progress != null) {
+                progress.close();
+                progress = null;
+            }
+        }
     }
 }

@@ -8,13 +8,13 @@ import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
+import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,13 +44,7 @@ final class BackupPruneCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (Repository repository = access.open(jangada)) {
             ObjectNode json = BackupJson.document();
-            prune(repository, json);
-            repository.nested().ifPresent(volumes -> {
-                if (!output.isJson()) {
-                    jangada.terminal().say(VolumeDataMessage.VOLUME_REPOSITORY, volumes.location());
-                }
-                prune(volumes, json.putObject("volumes"));
-            });
+            new PruneRepository(access.cluster(jangada), repository).run(PruneOptions.DEFAULT, new Rendering(json));
             if (output.isJson()) {
                 JsonOutput.print(jangada.terminal(), json);
             }
@@ -58,18 +52,46 @@ final class BackupPruneCommand implements Callable<Integer> {
         return ExitCode.DONE.code();
     }
 
-    private void prune(Repository repository, ObjectNode json) {
-        Optional<PruneResult> result = repository.prune(PruneOptions.DEFAULT, plan -> wanted(plan, json));
-        if (output.isJson()) {
-            json.put("done", result.isPresent());
-            result.ifPresent(done -> json.put("removedPacks", done.removedPacks())
+    /** Prints the plan and the result of each repository, or adds them to the JSON. */
+    private final class Rendering implements PruneRepository.Listener {
+        private ObjectNode json;
+
+        Rendering(ObjectNode json) {
+            this.json = json;
+        }
+
+        @Override
+        public boolean confirm(PrunePlan plan) {
+            boolean isWanted = wanted(plan, json);
+            json.put("done", false);
+            return isWanted;
+        }
+
+        @Override
+        public boolean isDryRun() {
+            return dryRun;
+        }
+
+        @Override
+        public void volumes(String location) {
+            json = json.putObject("volumes");
+            if (!output.isJson()) {
+                jangada.terminal().say(VolumeDataMessage.VOLUME_REPOSITORY, location);
+            }
+        }
+
+        @Override
+        public void pruned(PruneResult done) {
+            json.put("done", true)
+                    .put("removedPacks", done.removedPacks())
                     .put("repackedPacks", done.repackedPacks())
                     .put("freedBytes", done.freedBytes())
-                    .put("retained", done.retained()));
-        } else {
-            result.ifPresent(this::text);
+                    .put("retained", done.retained());
+            if (!output.isJson()) {
+                text(done);
+            }
+            done.lockProblem().ifPresent(jangada.terminal()::warn);
         }
-        result.flatMap(PruneResult::lockProblem).ifPresent(jangada.terminal()::warn);
     }
 
     private boolean wanted(PrunePlan plan, ObjectNode json) {

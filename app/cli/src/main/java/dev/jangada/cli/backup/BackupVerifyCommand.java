@@ -6,7 +6,6 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.cli.access.BackupAccessOptions;
-import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
@@ -14,17 +13,13 @@ import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
-import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.check.CheckProgress;
-import dev.jangada.volumes.maintenance.VolumeVerifier;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,56 +60,40 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Cluster cluster = use.cluster(jangada);
-        try (VerifyBackup verify =
-                VerifyBackup.plan(cluster, backups -> cluster.backups().find(backups, id, allClusters))) {
-            VerifyBackup.Result result;
-            try (Progress progress = Progress.start(jangada.terminal())) {
-                result = verify.run(!noEvidence, Clock.systemUTC(), progress::step);
-            }
-            result.warning().ifPresent(jangada.terminal()::warn);
-            Verification verification = result.verification();
-            if (!output.isJson()) {
-                text(verification);
-            }
-            jangada.terminal().out().flush();
-            Optional<VolumeVerifier.Result> volumes = volumes(verify, verification.backup());
-            if (output.isJson()) {
-                json(verification, volumes);
-            }
-            jangada.terminal().out().flush();
-            boolean isIntact = verification.valid()
-                    && volumes.flatMap(VolumeVerifier.Result::damage).isEmpty();
-            return (isIntact ? ExitCode.DONE : ExitCode.CORRUPT).code();
+        VerifyBackup.Result result;
+        try (VerifyBackup verify = VerifyBackup.plan(use.cluster(jangada), id, allClusters);
+                var rendering = new Rendering()) {
+            result = verify.run(new VerifyBackup.Request(withVolumes, !noEvidence), rendering);
         }
+        result.warnings().forEach(jangada.terminal()::warn);
+        volumes(result.volumes(), result.verification().backup());
+        if (output.isJson()) {
+            json(result);
+        }
+        jangada.terminal().out().flush();
+        return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();
     }
 
-    private Optional<VolumeVerifier.Result> volumes(VerifyBackup verify, Backup backup) {
+    private void volumes(VerifyBackup.Volumes volumes, Backup backup) {
         Terminal terminal = jangada.terminal();
-        if (!withVolumes) {
-            if (verify.hasVolumes()) {
-                terminal.hint(VolumeDataMessage.VOLUMES_NOT_VERIFIED);
+        if (volumes.damage().isPresent()) {
+            terminal.warn(volumes.damage().get());
+            return;
+        }
+        switch (volumes.state()) {
+            case NONE -> {
+                if (withVolumes) {
+                    terminal.warn(
+                            VolumeDataMessage.NO_VOLUMES_TO_VERIFY, backup.id().brief());
+                }
             }
-            return Optional.empty();
+            case OMITTED -> terminal.hint(VolumeDataMessage.VOLUMES_NOT_VERIFIED);
+            case READ -> {
+                if (!output.isJson()) {
+                    terminal.say(VolumeDataMessage.VOLUMES_VERIFIED, terminal.size(volumes.bytesRead()));
+                }
+            }
         }
-        Optional<VolumeVerifier.Result> found;
-        try (Progress progress = Progress.start(terminal)) {
-            ByteProgress flow = progress.flow(terminal.text(VolumeDataMessage.VERIFYING_VOLUMES));
-            found = verify.volumes(!noEvidence, Clock.systemUTC(), CheckProgress.ofBytes(flow::at));
-        }
-        found.ifPresentOrElse(
-                result -> {
-                    result.warnings().forEach(terminal::warn);
-                    result.damage().ifPresent(terminal::warn);
-                    if (result.damage().isEmpty() && !output.isJson()) {
-                        terminal.say(
-                                VolumeDataMessage.VOLUMES_VERIFIED,
-                                terminal.size(result.report().bytesRead()));
-                    }
-                },
-                () -> terminal.warn(
-                        VolumeDataMessage.NO_VOLUMES_TO_VERIFY, backup.id().brief()));
-        return found;
     }
 
     private void text(Verification verification) {
@@ -143,10 +122,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
         }
     }
 
-    private void json(Verification verification, Optional<VolumeVerifier.Result> volumes) throws IOException {
+    private void json(VerifyBackup.Result result) throws IOException {
+        Verification verification = result.verification();
         ObjectNode json = BackupJson.document();
         json.setAll(BackupJson.of(verification.backup()));
-        json.put("sound", verification.valid())
+        json.put("sound", result.isIntact())
                 .put("objects", verification.objects())
                 .put("bytes", verification.bytes())
                 .put("hostFiles", verification.hostFiles())
@@ -157,14 +137,47 @@ final class BackupVerifyCommand implements Callable<Integer> {
                 .findings()
                 .forEach(finding ->
                         findings.addObject().put("code", finding.code()).put("why", finding.getMessage()));
-        volumes.ifPresent(result -> {
-            json.put("sound", verification.valid() && result.damage().isEmpty());
+        VerifyBackup.Volumes volumes = result.volumes();
+        json.put("volumesOmitted", volumes.state() == VerifyBackup.Volumes.State.OMITTED);
+        if (volumes.state() == VerifyBackup.Volumes.State.READ
+                || volumes.damage().isPresent()) {
             ArrayNode affected = json.putObject("volumes")
-                    .put("sound", result.damage().isEmpty())
-                    .put("bytes", result.report().bytesRead())
+                    .put("sound", volumes.damage().isEmpty())
+                    .put("bytes", volumes.bytesRead())
                     .putArray("affected");
-            result.affected().forEach(volume -> affected.add(VolumeDataJson.of(volume)));
-        });
+            volumes.affected().forEach(volume -> affected.add(VolumeDataJson.of(volume)));
+        }
         JsonOutput.print(jangada.terminal(), json);
+    }
+
+    /** Shows the progress, and the verdict on the backup before its volume data is read. */
+    private final class Rendering implements VerifyBackup.Listener, AutoCloseable {
+        private Progress progress = Progress.start(jangada.terminal());
+
+        @Override
+        public void read(long bytes) {
+            progress.step(bytes);
+        }
+
+        @Override
+        public void verified(Verification verification) {
+            progress.close();
+            if (!output.isJson()) {
+                text(verification);
+            }
+            jangada.terminal().out().flush();
+            progress = Progress.start(jangada.terminal());
+        }
+
+        @Override
+        public CheckProgress readsVolumes() {
+            return CheckProgress.ofBytes(
+                    progress.flow(jangada.terminal().text(VolumeDataMessage.VERIFYING_VOLUMES))::at);
+        }
+
+        @Override
+        public void close() {
+            progress.close();
+        }
     }
 }

@@ -58,5 +58,7 @@ public enum EvidenceCommandMessage implements Message {
     DRILL_STOPPED,
     DRILL_CHECKED,
     DRILL_NOT_CHECKED,
-    LAST_PASSED_DRILL
+    LAST_PASSED_DRILL,
+    KIND_COPY,
+    KIND_DAMAGE
 }

@@ -23,6 +23,8 @@ public final class EvidenceFormat {
             case CHANGES -> EvidenceCommandMessage.KIND_CHANGES;
             case VOLUMES -> EvidenceCommandMessage.KIND_VOLUMES;
             case DRILL -> EvidenceCommandMessage.KIND_DRILL;
+            case COPY -> EvidenceCommandMessage.KIND_COPY;
+            case DAMAGE -> EvidenceCommandMessage.KIND_DAMAGE;
         };
         return terminal.text(word);
     }

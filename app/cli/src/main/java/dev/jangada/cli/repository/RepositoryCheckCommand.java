@@ -1,7 +1,6 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
@@ -12,6 +11,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -23,12 +23,10 @@ import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.VolumeCatalog;
-import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,53 +70,38 @@ final class RepositoryCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PackSelection packs = packs();
-        try (Repository repository = access.open(jangada)) {
-            ObjectNode json = Json.object().put("formatVersion", 1);
-            boolean isIntact = report(repository, packs, VolumeCatalog.EMPTY, json);
-            Optional<Repository> volumes = repository.nested();
-            if (volumes.isPresent()) {
-                isIntact &= report(
-                        volumes.get(),
-                        packs,
-                        new VolumeStore(repository).catalog(Optional.empty()),
-                        json.putObject("volumes"));
-                for (Problem problem : repository.nestedProblems()) {
-                    jangada.terminal().warn(problem);
-                    isIntact &= problem.exitCode() != ExitCode.CORRUPT;
-                }
-            }
-            MissingVolumes missing = MissingVolumes.find(repository, new Backups(repository).list(Optional.empty()));
-            missing.problem(repository.location()).ifPresent(jangada.terminal()::warn);
-            if (missing.count() > 0) {
-                isIntact = false;
-                ObjectNode lost = json.putObject("missingVolumes").put("count", missing.count());
-                missing.names().forEach(lost.putArray("volumes")::add);
-                missing.backups().stream().map(Id::toString).forEach(lost.putArray("backups")::add);
-            }
-            if (output.isJson()) {
-                JsonOutput.print(jangada.terminal(), json.put("sound", isIntact));
-            } else if (isIntact && !readData && subset == null) {
-                jangada.terminal().hint(RepositoryCommandMessage.CHECK_NOT_READ);
-            }
-            return (isIntact ? ExitCode.DONE : ExitCode.CORRUPT).code();
+        Terminal terminal = jangada.terminal();
+        CheckRepository.Result result;
+        try (Repository repository = access.open(jangada);
+                Progress progress = Progress.start(terminal)) {
+            result = new CheckRepository(access.cluster(jangada), repository)
+                    .run(packs, new ProgressLine(terminal, progress));
         }
-    }
-
-    /** Checks one repository, prints the result or adds it to the JSON, and returns whether it is intact. */
-    private boolean report(Repository repository, PackSelection packs, VolumeCatalog volumes, ObjectNode json) {
-        CheckReport report = check(repository, packs);
+        ObjectNode json = Json.object().put("formatVersion", 1);
+        report(result.outer(), VolumeCatalog.EMPTY, json);
+        result.volumes().ifPresent(part -> report(part, result.volumeBackups(), json.putObject("volumes")));
+        result.warnings().forEach(terminal::warn);
+        MissingVolumes missing = result.missing();
+        missing.problem(result.outer().location()).ifPresent(terminal::warn);
+        if (!missing.isEmpty()) {
+            ObjectNode lost = json.putObject("missingVolumes").put("count", missing.count());
+            missing.names().forEach(lost.putArray("volumes")::add);
+            missing.backups().stream().map(Id::toString).forEach(lost.putArray("backups")::add);
+        }
         if (output.isJson()) {
-            json(repository.location(), report, volumes, json);
-        } else {
-            text(repository.location(), report, volumes);
+            JsonOutput.print(terminal, json.put("sound", result.isIntact()));
+        } else if (result.isIntact() && !readData && subset == null) {
+            terminal.hint(RepositoryCommandMessage.CHECK_NOT_READ);
         }
-        report.lockProblem().ifPresent(jangada.terminal()::warn);
-        return report.isIntact();
+        return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();
     }
 
-    private CheckReport check(Repository repository, PackSelection packs) {
-        try (Progress progress = Progress.start(jangada.terminal())) {
-            return repository.check(packs, new ProgressLine(jangada.terminal(), progress));
+    /** Prints the result of one repository, or adds it to the JSON. */
+    private void report(CheckRepository.Part part, VolumeCatalog volumes, ObjectNode json) {
+        if (output.isJson()) {
+            json(part.location(), part.report(), volumes, json);
+        } else {
+            text(part.location(), part.report(), volumes);
         }
     }
 
@@ -171,7 +154,12 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         terminal.out().flush();
         terminal.note(RepositoryCommandMessage.CHECK_DAMAGED, location);
         report.remedy(location)
-                .ifPresentOrElse(terminal::warn, () -> terminal.note(RepositoryCommandMessage.CHECK_REPLACE));
+                .ifPresentOrElse(
+                        terminal::warn,
+                        () -> terminal.note(
+                                report.isHealed()
+                                        ? RepositoryCommandMessage.CHECK_HEALED
+                                        : RepositoryCommandMessage.CHECK_REPLACE));
     }
 
     /**

@@ -71,5 +71,6 @@ public enum RepositoryCommandMessage implements Message {
     PASSPHRASE_UNWRITABLE,
     INIT_KEEP,
     INIT_KEEP_GENERATED,
-    KEY_PASSPHRASE
+    KEY_PASSPHRASE,
+    CHECK_HEALED
 }

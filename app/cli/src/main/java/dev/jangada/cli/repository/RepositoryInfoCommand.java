@@ -9,6 +9,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryInfo;
 import dev.jangada.repository.format.Id;
@@ -42,7 +43,8 @@ final class RepositoryInfoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (Repository repository = access.open(jangada)) {
-            Optional<Repository> volumes = repository.nested();
+            Optional<Repository> volumes =
+                    RepairRepository.parts(repository).stream().skip(1).findFirst();
             if (output.isJson()) {
                 ObjectNode json = Json.object().put("formatVersion", 1);
                 json(repository, json);

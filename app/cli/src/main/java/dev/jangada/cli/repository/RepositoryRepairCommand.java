@@ -8,13 +8,13 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.repair.IndexRepair;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,17 +44,13 @@ final class RepositoryRepairCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (Repository repository = access.open(jangada)) {
             ObjectNode json = Json.object().put("formatVersion", 1);
-            boolean whole = repair(repository, json);
-            Optional<Repository> volumes = repository.nested();
-            if (volumes.isPresent()) {
-                if (!output.isJson()) {
-                    jangada.terminal()
-                            .say(
-                                    VolumeDataMessage.VOLUME_REPOSITORY,
-                                    volumes.get().location());
+            boolean whole = RepairRepository.run(access.cluster(jangada), repository, everyPack, (location, repair) -> {
+                boolean isOuter = location.equals(repository.location());
+                if (!isOuter && !output.isJson()) {
+                    jangada.terminal().say(VolumeDataMessage.VOLUME_REPOSITORY, location);
                 }
-                whole &= repair(volumes.get(), json.putObject("volumes"));
-            }
+                report(repair, isOuter ? json : json.putObject("volumes"));
+            });
             if (output.isJson()) {
                 JsonOutput.print(jangada.terminal(), json);
             } else {
@@ -67,16 +63,14 @@ final class RepositoryRepairCommand implements Callable<Integer> {
         }
     }
 
-    /** Repairs one repository, prints the result or adds it to the JSON, and returns whether it has all its packs. */
-    private boolean repair(Repository repository, ObjectNode json) {
-        IndexRepair repair = repository.repairIndex(everyPack);
+    /** Prints the result of one repository, or adds it to the JSON. */
+    private void report(IndexRepair repair, ObjectNode json) {
         if (output.isJson()) {
             json(repair, json);
         } else {
             text(repair);
         }
         repair.lockProblem().ifPresent(jangada.terminal()::warn);
-        return repair.missingPacks().isEmpty() && repair.unreadablePacks().isEmpty();
     }
 
     private void text(IndexRepair repair) {

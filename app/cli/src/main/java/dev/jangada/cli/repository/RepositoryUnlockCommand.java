@@ -4,11 +4,11 @@ import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.LockInfo;
 import dev.jangada.repository.lock.Locks;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,8 +36,7 @@ final class RepositoryUnlockCommand implements Callable<Integer> {
         try (Repository repository = access.open(jangada)) {
             int removed = 0;
             int left = 0;
-            for (Repository each : Stream.concat(Stream.of(repository), repository.nested().stream())
-                    .toList()) {
+            for (Repository each : RepairRepository.parts(repository)) {
                 Locks locks = each.locks();
                 locks.list().forEach(lock -> terminal.paragraph(LockText.of(terminal, lock)));
                 locks.unreadable().forEach(lock -> terminal.paragraph(LockText.unreadable(terminal, lock)));

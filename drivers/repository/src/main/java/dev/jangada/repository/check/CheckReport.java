@@ -3,9 +3,12 @@ package dev.jangada.repository.check;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.messages.RepositoryMessage;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of checking a repository.
@@ -35,21 +38,24 @@ public record CheckReport(
     }
 
     /** Returns the packs that are corrupt or missing. */
-public Set<Id> damagedPacks() {
-    var damaged = new HashSet<Id>();
-    for (CheckFinding finding : findings) {
-        if (finding instanceof CheckFinding.DamagedPack pack) { damaged.add(pack.pack()); }
-        else if (finding instanceof CheckFinding.MissingPack pack) { damaged.add(pack.pack()); }
+    public Set<Id> damagedPacks() {
+        var damaged = new HashSet<Id>();
+        for (CheckFinding finding : findings) {
+            if (finding instanceof CheckFinding.DamagedPack pack) {
+                damaged.add(pack.pack());
+            } else if (finding instanceof CheckFinding.MissingPack pack) {
+                damaged.add(pack.pack());
+            }
+        }
+        return damaged;
     }
-    return damaged;
-}
 
-/** Whether all damage is in data that no snapshot needs or that has an intact copy, so that a prune removes it. */
-public boolean isHealed() {
-    return affected.isEmpty() && findings.stream().noneMatch(CheckFinding.DamagedFile.class::isInstance);
-}
+    /** Whether all damage is in data that no snapshot needs or that has an intact copy, so that a prune removes it. */
+    public boolean isHealed() {
+        return affected.isEmpty() && findings.stream().noneMatch(CheckFinding.DamagedFile.class::isInstance);
+    }
 
-/** Whether nothing is corrupt. */
+    /** Whether nothing is corrupt. */
     public boolean isIntact() {
         return affected.isEmpty() && findings.stream().noneMatch(CheckFinding::isDamage);
     }

@@ -11,6 +11,7 @@ import dev.jangada.repository.crypto.KeyFile;
 import dev.jangada.repository.crypto.MalformedKeyException;
 import dev.jangada.repository.damage.DamageMessage;
 import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
@@ -71,15 +72,15 @@ public final class Checker {
      * @param read which packs to read completely
      */
     public CheckReport check(PackSelection read) {
-return check(read, true);
-}
+        return check(read, true);
+    }
 
-/**
- * Runs the check.
- *
- * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
- */
-public CheckReport check(PackSelection read, boolean isThorough) {
+    /**
+     * Runs the check.
+     *
+     * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
+     */
+    public CheckReport check(PackSelection read, boolean isThorough) {
         // Snapshots first: everything they need was indexed before they were written.
         checkSnapshots();
         checkKeys();
@@ -91,15 +92,20 @@ public CheckReport check(PackSelection read, boolean isThorough) {
         var survey = new TreeChecker(
                 blobs, backend.connections(), blob -> isReadable(index, blob), (id, why) -> badTree(index, id, why));
         // A lost index file leaves packs that the index lacks, which is a finding.
-boolean readsTrees = isThorough || !findings.isEmpty() || !snapshots.values().stream().allMatch(snapshot -> index.contains(Blob.tree(snapshot.tree())));
-if (readsTrees) {
- survey.read(snapshots.values().stream().map(Snapshot::tree).toList(), progress); 
- // Reading a tree may have revealed a corrupt pack that was not selected.
- index.distrusted().stream().filter(pack -> !read.includes(pack)).forEach(pack -> packs.checkPack(pack, index.blobs(pack)).ifPresent(this::addIfNew));
-}
-List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
+        boolean readsTrees = isThorough
+                || !findings.isEmpty()
+                || !snapshots.values().stream().allMatch(snapshot -> index.contains(Blob.tree(snapshot.tree())));
+        if (readsTrees) {
+            survey.read(snapshots.values().stream().map(Snapshot::tree).toList(), progress);
+            // Reading a tree may have revealed a corrupt pack that was not selected.
+            index.distrusted().stream()
+                    .filter(pack -> !read.includes(pack))
+                    .forEach(pack -> packs.checkPack(pack, index.blobs(pack)).ifPresent(this::addIfNew));
+        }
+        List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
         return new CheckReport(
-                List.copyOf(findings), affected,
+                List.copyOf(findings),
+                affected,
                 snapshots.size() + damagedSnapshots.size(),
                 survey.trees(),
                 index.packs().size(),
@@ -109,10 +115,13 @@ List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
     }
 
     private void addIfNew(CheckFinding finding) {
- if (!(finding instanceof CheckFinding.DamagedPack(Id pack, _, _)) || bad.stream().noneMatch(place -> place.pack().equals(pack))) { findings.add(finding); }
-}
+        if (!(finding instanceof CheckFinding.DamagedPack damaged)
+                || bad.stream().noneMatch(place -> place.pack().equals(damaged.pack()))) {
+            findings.add(finding);
+        }
+    }
 
-private void checkSnapshots() {
+    private void checkSnapshots() {
         Workers.forEach(files.list(FileKind.SNAPSHOT), backend.connections(), id -> {
             try {
                 snapshots.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
@@ -134,8 +143,10 @@ private void checkSnapshots() {
     private void checkRecentFiles() {
         var recent = new RecentFiles(backend, files.key());
         // A check replaces a corrupt file of the damage log.
-List<String> names = recent.list().keySet().stream().filter(name -> !DamageLog.isOwn(name)).toList();
-Workers.forEach(names, backend.connections(), name -> {
+        List<String> names = recent.list().keySet().stream()
+                .filter(name -> !DamageLog.isOwn(name))
+                .toList();
+        Workers.forEach(names, backend.connections(), name -> {
             String path = Handle.of(FileKind.RECENT, name).path();
             try {
                 var _ = recent.read(name);

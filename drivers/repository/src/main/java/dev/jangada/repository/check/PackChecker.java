@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the content of packs. */
@@ -94,11 +95,13 @@ public final class PackChecker {
     }
 
     /** Reads a complete pack, and returns the blobs that cannot be read from it. */
-public Set<Blob> lostBlobs(Id pack, List<PackedBlob> indexed) {
-    return checkPack(pack, indexed).map(finding -> Set.copyOf(Checker.damaged(finding, indexed))).orElse(Set.of());
-}
+    public Set<Blob> lostBlobs(Id pack, List<PackedBlob> indexed) {
+        return checkPack(pack, indexed)
+                .map(finding -> Set.copyOf(Checker.damaged(finding, indexed)))
+                .orElse(Set.of());
+    }
 
-/** Returns the unreadable blobs of a pack that is known to be corrupt. */
+    /** Returns the unreadable blobs of a pack that is known to be corrupt. */
     List<Blob> unreadableBlobs(Id pack, List<PackedBlob> indexed) {
         var damaged = new ArrayList<Blob>();
         for (PackedBlob packed : indexed) {

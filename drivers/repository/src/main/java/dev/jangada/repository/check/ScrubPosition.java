@@ -1,5 +1,14 @@
 package dev.jangada.repository.check;
 
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * How far scheduled runs have come in reading all packs again. They go round the packs in the order of their IDs. Each run reads the share
  * that the time since the one before calls for, so a round takes equally long with any schedule, and missed runs are made up for. A wrong
@@ -21,11 +30,15 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
     private static final double MIN_SHARE = 1.0 / 1024;
 
     private static final Duration USUAL_INTERVAL = Duration.ofDays(1);
-    private static final Pattern JSON = Pattern.compile("\\{\"formatVersion\":1,\"next\":(.+),\"at\":\"(.+)\",\"intervalSeconds\":(\\d+),\"owed\":(.+),\"limit\":(.+)}");
+    private static final long MAX_INTERVAL_DAYS = 7;
+    private static final Pattern JSON = Pattern.compile(
+            "\\{\"formatVersion\":1,\"next\":(.+),\"at\":\"(.+)\",\"intervalSeconds\":(\\d+),\"owed\":(.+),\"limit\":(.+)}");
 
     /** The position if none is stored. It follows the date, so that the share moves on even if it can never be stored. */
     public static ScrubPosition first(Instant now) {
-        double next = (double) Math.floorMod(LocalDate.ofInstant(now, ZoneOffset.UTC).toEpochDay(), ROUND.toDays()) / ROUND.toDays();
+        double next =
+                (double) Math.floorMod(LocalDate.ofInstant(now, ZoneOffset.UTC).toEpochDay(), ROUND.toDays())
+                        / ROUND.toDays();
         return new ScrubPosition(next, now.minus(USUAL_INTERVAL), USUAL_INTERVAL, 0, MAX_SHARE);
     }
 
@@ -45,18 +58,19 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
 
     /** Whether the runs are so far behind that packs wait for longer than the manual states. */
     public boolean isBehind() {
-        return owed > MAX_SHARE - MIN_SHARE && limit < MAX_SHARE;
+        return owed >= MAX_SHARE;
     }
 
-    /** Returns the position to store before a run: if its time limit ends it, the next one tries half as much. */
+    /** Returns the position to store before a run: if its time limit ends it, the next one may read only half as much. */
     public ScrubPosition begun(Instant now) {
-        return new ScrubPosition(next, now, elapsed(now), due(now), Math.max(MIN_SHARE, share(now) / 2));
+        return new ScrubPosition(next, now, elapsed(now), due(now), Math.max(MIN_SHARE, limit / 2));
     }
 
     /** Returns the position to store after a run. */
     public ScrubPosition finished(Instant now) {
         double share = share(now);
-        return new ScrubPosition((next + share) % 1, now, elapsed(now), Math.max(0, due(now) - share), Math.min(MAX_SHARE, limit * 2));
+        return new ScrubPosition(
+                (next + share) % 1, now, elapsed(now), Math.max(0, due(now) - share), Math.min(MAX_SHARE, limit * 2));
     }
 
     private double share(Instant now) {
@@ -69,14 +83,15 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
 
     private Duration elapsed(Instant now) {
         if (now.isBefore(at)) {
-            return interval.compareTo(USUAL_INTERVAL) > 0 ? interval : USUAL_INTERVAL;
+            return Duration.ofDays(Math.clamp(interval.plusHours(12).toDays(), 1, MAX_INTERVAL_DAYS));
         }
         return Duration.between(at, now);
     }
 
     /** Returns the content of its status document. */
     public String json() {
-        return "{\"formatVersion\":1,\"next\":%s,\"at\":\"%s\",\"intervalSeconds\":%s,\"owed\":%s,\"limit\":%s}".formatted(next, at, interval.toSeconds(), owed, limit);
+        return "{\"formatVersion\":1,\"next\":%s,\"at\":\"%s\",\"intervalSeconds\":%s,\"owed\":%s,\"limit\":%s}"
+                .formatted(next, at, interval.toSeconds(), owed, limit);
     }
 
     /** Reads an authentic status document; empty if it has another format. */
@@ -84,7 +99,12 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
         Matcher parts = JSON.matcher(json);
         try {
             return parts.matches()
-                    ? Optional.of(new ScrubPosition(Double.parseDouble(parts.group(1)), Instant.parse(parts.group(2)), Duration.ofSeconds(Long.parseLong(parts.group(3))), Double.parseDouble(parts.group(4)), Double.parseDouble(parts.group(5))))
+                    ? Optional.of(new ScrubPosition(
+                            Double.parseDouble(parts.group(1)),
+                            Instant.parse(parts.group(2)),
+                            Duration.ofSeconds(Long.parseLong(parts.group(3))),
+                            Double.parseDouble(parts.group(4)),
+                            Double.parseDouble(parts.group(5))))
                     : Optional.empty();
         } catch (NumberFormatException | DateTimeException newerFormat) {
             return Optional.empty();

@@ -1,11 +1,14 @@
 package dev.jangada.repository.copy;
 
 import dev.jangada.concurrent.Workers;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.TruncatedFileException;
 import dev.jangada.repository.crypto.EncryptionKey;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
@@ -54,9 +57,11 @@ final class BlobCopier {
     }
 
     /** Returns the packs of the source that could not be read. */
-Set<Id> damagedPacks() { return index.distrusted(); }
+    Set<Id> damagedPacks() {
+        return index.distrusted();
+    }
 
-/** Copies a tree and everything below it; trees that this copier has copied before are skipped. */
+    /** Copies a tree and everything below it; trees that this copier has copied before are skipped. */
     void copyTree(Id root) {
         Set<Id> packs = ConcurrentHashMap.newKeySet();
         Set<Id> level = Set.of(root);
@@ -149,7 +154,11 @@ Set<Id> damagedPacks() { return index.distrusted(); }
         } catch (MissingFileException | TruncatedFileException e) {
             piece.forEach(this::copyFromElsewhere);
             return;
-        } catch (Problem e) { var _ = DamageReason.ofOrThrow(e); piece.forEach(this::copyFromElsewhere); return; }
+        } catch (Problem e) {
+            var _ = DamageReason.ofOrThrow(e);
+            piece.forEach(this::copyFromElsewhere);
+            return;
+        }
         for (PackedBlob packed : piece) {
             try {
                 byte[] stored = BlobReader.decryptVerified(packed, bytes, (int) (packed.offset() - start), from.key());
@@ -167,11 +176,13 @@ Set<Id> damagedPacks() { return index.distrusted(); }
     /** Loads the blob again, from other packs if necessary. */
     private void copyFromElsewhere(PackedBlob packed) {
         byte[] plain;
-try { plain = reader.load(packed.blob()); } catch (Problem e) {
- // A read error of the disk concerns only the snapshots with this blob.
- var _ = DamageReason.ofOrThrow(e);
- throw e.with(ExitCode.CORRUPT);
-}
-writer.saveReserved(packed.blob(), plain);
+        try {
+            plain = reader.load(packed.blob());
+        } catch (Problem e) {
+            // A read error of the disk concerns only the snapshots with this blob.
+            var _ = DamageReason.ofOrThrow(e);
+            throw e.with(ExitCode.CORRUPT);
+        }
+        writer.saveReserved(packed.blob(), plain);
     }
 }

@@ -4,6 +4,8 @@ import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
@@ -11,6 +13,7 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.format.SnapshotCopy;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.write.BlobWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.util.ArrayList;
@@ -39,10 +42,10 @@ public final class SnapshotCopier {
     private final WriteSettings settings;
     private BlobWriter writer;
     private BlobCopier blobs;
-private final Set<Id> damagedPacks = new HashSet<>();
+    private final Set<Id> damagedPacks = new HashSet<>();
 
-/** Present if the target has corrupt or missing packs, so that its snapshots may be incomplete. */
-private final Optional<BlobReader> damagedTarget;
+    /** Present if the target has corrupt or missing packs, so that its snapshots may be incomplete. */
+    private final Optional<BlobReader> damagedTarget;
     /** The target's snapshots by their original IDs. */
     private final Map<Id, List<Existing>> there = new HashMap<>();
     /** The root trees of the target's snapshots. */
@@ -69,8 +72,10 @@ private final Optional<BlobReader> damagedTarget;
         this.toIndex = toIndex;
         this.settings = settings;
         MasterIndex index = toIndex.get();
-this.damagedTarget = index.distrusted().isEmpty() ? Optional.empty() : Optional.of(new BlobReader(to.backend(), to.key(), index));
-this.writer = new BlobWriter(to, index, settings);
+        this.damagedTarget = index.distrusted().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BlobReader(to.backend(), to.key(), index));
+        this.writer = new BlobWriter(to, index, settings);
         this.blobs = new BlobCopier(from, writer, to.key());
     }
 
@@ -115,10 +120,14 @@ this.writer = new BlobWriter(to, index, settings);
     }
 
     /** Returns the packs of the source that could not be read. */
-public Set<Id> damagedPacks() { damagedPacks.addAll(blobs.damagedPacks()); return Set.copyOf(damagedPacks); }
+    public Set<Id> damagedPacks() {
+        damagedPacks.addAll(blobs.damagedPacks());
+        return Set.copyOf(damagedPacks);
+    }
 
-/** After a failure, blobs are reserved and trees are marked as seen that were never stored, and a later snapshot may need them. */
-    private void startAfresh() { damagedPacks.addAll(blobs.damagedPacks());
+    /** After a failure, blobs are reserved and trees are marked as seen that were never stored, and a later snapshot may need them. */
+    private void startAfresh() {
+        damagedPacks.addAll(blobs.damagedPacks());
         writer.abandon();
         writer = new BlobWriter(to, toIndex.get(), settings);
         blobs = new BlobCopier(from, writer, to.key());
@@ -130,8 +139,9 @@ public Set<Id> damagedPacks() { damagedPacks.addAll(blobs.damagedPacks()); retur
             try {
                 note(id, to.read(FileKind.SNAPSHOT, id));
             } catch (MalformedException copiedAgain) {
-// A check of the target reports it.
-return; }
+                // A check of the target reports it.
+                return;
+            }
         });
     }
 
@@ -153,6 +163,8 @@ return; }
                 chosen.add(new Chosen(id, document, Snapshot.parse(document)));
             } catch (MalformedException e) {
                 damaged.accept(id, from.damaged(FileKind.SNAPSHOT, id, e));
+            } catch (MissingFileException forgottenMeanwhile) {
+                continue;
             }
         }
         chosen.sort(Comparator.comparing(each -> each.snapshot().time()));
@@ -163,34 +175,46 @@ return; }
         try {
             Optional<Id> before = findCopy(chosen);
             Id root = chosen.snapshot().tree();
-boolean isComplete = roots.contains(root) && isIntactInTarget(root);
-if (before.isPresent() && isComplete) { return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0); }
-long blobsBefore = writer.newBlobs();
-long bytesBefore = writer.storedBytes();
-if (!isComplete) { blobs.copyTree(root); }
-writer.flush();
+            boolean isComplete = roots.contains(root) && isIntactInTarget(root);
+            if (before.isPresent() && isComplete) {
+                return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0);
+            }
+            long blobsBefore = writer.newBlobs();
+            long bytesBefore = writer.storedBytes();
+            if (!isComplete) {
+                blobs.copyTree(root);
+            }
+            writer.flush();
             lock.ensureHeld();
             Id id = before.isPresent() ? before.get() : saveCopy(chosen);
             return new CopiedSnapshot(
-                    chosen.id(), id, before.isPresent(), writer.newBlobs() - blobsBefore, writer.storedBytes() - bytesBefore);
+                    chosen.id(),
+                    id,
+                    before.isPresent(),
+                    writer.newBlobs() - blobsBefore,
+                    writer.storedBytes() - bytesBefore);
         } catch (MalformedException e) {
             throw from.damaged(FileKind.SNAPSHOT, chosen.id(), e);
         }
     }
 
     private Id saveCopy(Chosen chosen) throws MalformedException {
-byte[] document = SnapshotCopy.of(chosen.document(), chosen.id());
-Id id = to.save(FileKind.SNAPSHOT, document);
-note(id, document);
-return id;
-}
+        byte[] document = SnapshotCopy.of(chosen.document(), chosen.id());
+        Id id = to.save(FileKind.SNAPSHOT, document);
+        note(id, document);
+        return id;
+    }
 
-private boolean isIntactInTarget(Id root) {
-try { return damagedTarget.map(reader -> reader.isIndexed(root)).orElse(true); }
-catch (Problem e) { var _ = DamageReason.ofOrThrow(e); return false; }
-}
+    private boolean isIntactInTarget(Id root) {
+        try {
+            return damagedTarget.map(reader -> reader.isIndexed(root)).orElse(true);
+        } catch (Problem e) {
+            var _ = DamageReason.ofOrThrow(e);
+            return false;
+        }
+    }
 
-private Optional<Id> findCopy(Chosen chosen) throws MalformedException {
+    private Optional<Id> findCopy(Chosen chosen) throws MalformedException {
         Id persistent = SnapshotCopy.persistentId(chosen.document(), chosen.id());
         for (Existing existing : there.getOrDefault(persistent, List.of())) {
             if (SnapshotCopy.isSame(existing.document(), chosen.document())) {

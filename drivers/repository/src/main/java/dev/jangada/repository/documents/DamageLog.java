@@ -1,5 +1,19 @@
 package dev.jangada.repository.documents;
 
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
+import dev.jangada.repository.format.MalformedException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The damage that checks have found. It is in the directory {@code recent} of the outer repository, because it must be stored even if the
  * index is corrupt, and without a lock or the permission to delete. An intact repository has no such files.
@@ -16,9 +30,7 @@ public record DamageLog(RecentFiles files) {
         /** The files of the outer repository. */
         OUTER("1"),
         /** The files of the nested repository. */
-        NESTED("2"),
-        /** The snapshots that the nested repository should have according to the outer one. */
-        EXPECTED("3");
+        NESTED("2");
 
         private final String prefix;
 
@@ -57,7 +69,8 @@ public record DamageLog(RecentFiles files) {
     }
 
     private State read(Scope scope, Set<String> listed) {
-        Set<String> names = listed.stream().filter(name -> name.startsWith(scope.prefix)).collect(Collectors.toSet());
+        Set<String> names =
+                listed.stream().filter(name -> name.startsWith(scope.prefix)).collect(Collectors.toSet());
         var found = new HashMap<String, KnownDamage>();
         var replaced = new HashSet<String>();
         var unreadable = new HashSet<String>();
@@ -89,7 +102,9 @@ public record DamageLog(RecentFiles files) {
                 scope,
                 found.values().stream().reduce(KnownDamage.NONE, KnownDamage::and),
                 names,
-                unreadable.stream().map(name -> Handle.of(FileKind.RECENT, name).path()).collect(Collectors.toSet()));
+                unreadable.stream()
+                        .map(name -> Handle.of(FileKind.RECENT, name).path())
+                        .collect(Collectors.toSet()));
     }
 
     /**

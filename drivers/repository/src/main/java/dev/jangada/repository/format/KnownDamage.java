@@ -1,5 +1,17 @@
 package dev.jangada.repository.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.repository.damage.DamageMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * What the last check has found in a part of a repository.
  *
@@ -53,7 +65,11 @@ public record KnownDamage(Set<Id> packs, Set<Loss> losses) {
         replaces.forEach(json.putArray("replaces")::add);
         packs.stream().map(Id::toString).forEach(json.putArray("packs")::add);
         ArrayNode all = json.putArray("losses");
-        losses.forEach(loss -> all.addObject().put("kind", loss.kind()).put("id", loss.id()).put("cluster", loss.cluster()).put("name", loss.name()));
+        losses.forEach(loss -> all.addObject()
+                .put("kind", loss.kind())
+                .put("id", loss.id())
+                .put("cluster", loss.cluster())
+                .put("name", loss.name()));
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -62,9 +78,17 @@ public record KnownDamage(Set<Id> packs, Set<Loss> losses) {
             JsonNode json = JSON.readTree(bytes);
             return new Stored(
                     new KnownDamage(
-                            json.required("packs").valueStream().map(pack -> Id.parse(pack.asText())).collect(Collectors.toSet()),
-                            json.required("losses").valueStream()
-                                    .map(loss -> new Loss(loss.path("kind").asText(), loss.path("id").asText(), loss.path("cluster").asText(), loss.path("name").asText()))
+                            json.required("packs")
+                                    .valueStream()
+                                    .map(pack -> Id.parse(pack.asText()))
+                                    .collect(Collectors.toSet()),
+                            json.required("losses")
+                                    .valueStream()
+                                    .map(loss -> new Loss(
+                                            loss.path("kind").asText(),
+                                            loss.path("id").asText(),
+                                            loss.path("cluster").asText(),
+                                            loss.path("name").asText()))
                                     .collect(Collectors.toSet())),
                     json.path("replaces").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
         } catch (IOException | IllegalArgumentException e) {

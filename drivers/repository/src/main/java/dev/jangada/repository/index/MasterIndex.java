@@ -51,7 +51,7 @@ public final class MasterIndex {
     private final Map<Id, Integer> packNumbers = new HashMap<>();
     private int[] lastInPack = new int[64];
     private final Set<Id> savedFiles = new HashSet<>();
-private final Set<Id> distrusted = new HashSet<>();
+    private final Set<Id> distrusted = new HashSet<>();
 
     /** Creates an empty index. */
     public MasterIndex() {
@@ -193,23 +193,31 @@ private final Set<Id> distrusted = new HashSet<>();
         return first(blob) != NONE;
     }
 
-/** Marks a pack as corrupt or missing. Its blobs are still found, but writers store them again. */
-public synchronized void distrust(Id pack) {
-    if (containsPack(pack)) { distrusted.add(pack); }
-}
-
-/** Returns the packs of {@link #distrust}. */
-public synchronized Set<Id> distrusted() { return Set.copyOf(distrusted); }
-
-public synchronized boolean isDistrusted(Id pack) { return distrusted.contains(pack); }
-
-/** Whether a new snapshot can rely on a blob: it is in a pack that is not known to be corrupt or missing. */
-public synchronized boolean isReusable(Blob blob) {
-    for (int at = first(blob); at != NONE; at = following(at, blob)) {
-        if (distrusted.isEmpty() || !distrusted.contains(packs.get(field(at, PACK)))) { return true; }
+    /** Marks a pack as corrupt or missing. Its blobs are still found, but writers store them again. */
+    public synchronized void distrust(Id pack) {
+        if (containsPack(pack)) {
+            distrusted.add(pack);
+        }
     }
-    return false;
-}
+
+    /** Returns the packs of {@link #distrust}. */
+    public synchronized Set<Id> distrusted() {
+        return Set.copyOf(distrusted);
+    }
+
+    public synchronized boolean isDistrusted(Id pack) {
+        return distrusted.contains(pack);
+    }
+
+    /** Whether a new snapshot can rely on a blob: it is in a pack that is not known to be corrupt or missing. */
+    public synchronized boolean isReusable(Blob blob) {
+        for (int at = first(blob); at != NONE; at = following(at, blob)) {
+            if (distrusted.isEmpty() || !distrusted.contains(packs.get(field(at, PACK)))) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /** Finds all locations of a blob, the last added first. */
     public synchronized List<BlobLocation> find(Blob blob) {

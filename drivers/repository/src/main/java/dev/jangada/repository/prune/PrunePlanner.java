@@ -39,7 +39,8 @@ final class PrunePlanner {
         var unused = new HashSet<Id>();
         var keep = new HashSet<Id>();
         var partly = new ArrayList<Candidate>();
-        var small = new ArrayList<Candidate>(); var salvaged = new ArrayList<Candidate>();
+        var small = new ArrayList<Candidate>();
+        var salvaged = new ArrayList<Candidate>();
         long usedBytes = 0;
         long unusedBytes = 0;
         for (Id pack : index.packs()) {
@@ -52,12 +53,17 @@ final class PrunePlanner {
                 continue;
             }
             if (size != null && used.knownAsDamaged(pack)) {
-    // A corrupt pack is replaced as soon as nothing is lost by that. Until then it stays, and does not stop the prune.
-    if (needed.stream().map(PackedBlob::blob).anyMatch(used.lostIn(pack)::contains)) { keep.add(pack); }
-    else { salvaged.add(new Candidate(pack, PackHeader.packLength(needed), size)); }
-    continue;
-}
-if (size == null || size != PackHeader.packLength(all)) { index.distrust(pack);
+                // A corrupt pack is replaced as soon as nothing is lost by that. Until then it stays, and does not stop
+                // the prune.
+                if (needed.stream().map(PackedBlob::blob).anyMatch(used.lostIn(pack)::contains)) {
+                    keep.add(pack);
+                } else {
+                    salvaged.add(new Candidate(pack, PackHeader.packLength(needed), size));
+                }
+                continue;
+            }
+            if (size == null || size != PackHeader.packLength(all)) {
+                index.distrust(pack);
                 throw used.damaged("pack " + pack.brief());
             }
             var candidate = new Candidate(pack, PackHeader.packLength(needed), size);
@@ -78,7 +84,11 @@ if (size == null || size != PackHeader.packLength(all)) { index.distrust(pack);
                         .mapToLong(pack -> sizes.getOrDefault(pack, 0L))
                         .sum();
         var repack = choose(partly, small, keep, unusedBytes, (long) (usedBytes * options.maxUnused()));
-if (options.equals(PruneOptions.UNUSED_PACKS_ONLY)) { salvaged.forEach(candidate -> keep.add(candidate.pack())); } else { repack.addAll(salvaged); }
+        if (options.equals(PruneOptions.UNUSED_PACKS_ONLY)) {
+            salvaged.forEach(candidate -> keep.add(candidate.pack()));
+        } else {
+            repack.addAll(salvaged);
+        }
         return new PrunePlan(
                 unlisted,
                 unused,

@@ -6,6 +6,9 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.backend.TruncatedFileException;
+import dev.jangada.repository.check.PackChecker;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.documents.BulkDeletion;
 import dev.jangada.repository.documents.EncryptedFiles;
@@ -65,10 +68,14 @@ public final class Pruner {
         this.oldIndexFiles = files.list(FileKind.INDEX);
         this.index = IndexLoader.load(files, oldIndexFiles, found::note);
         damaged.forEach(index::distrust);
-this.used = new UsedBlobs(backend, index, new BlobReader(backend, files.key(), index), new PackChecker(backend, files.key())); }
+        this.used = new UsedBlobs(
+                backend, index, new BlobReader(backend, files.key(), index), new PackChecker(backend, files.key()));
+    }
 
-/** Returns the packs that are known to be corrupt or missing, including those that this prune has come across. */
-public Set<Id> damagedPacks() { return index.distrusted(); }
+    /** Returns the packs that are known to be corrupt or missing, including those that this prune has come across. */
+    public Set<Id> damagedPacks() {
+        return index.distrusted();
+    }
 
     /**
      * Plans the prune.
@@ -211,13 +218,19 @@ public Set<Id> damagedPacks() { return index.distrusted(); }
             var handle =
                     new Handle(FileKind.PACK, pack.toString(), packed.blob().type() == BlobType.TREE);
             byte[] encrypted;
-try {
-encrypted = backend.load(handle, packed.offset(), packed.length());
-// Verified, so that corrupt data is not copied.
-BlobReader.decryptVerified(packed, encrypted, 0, files.key());
-} catch (MalformedException | MissingFileException | TruncatedFileException e) {
-index.distrust(pack);
-throw new Problem(e, ExitCode.CORRUPT, RepositoryMessage.PRUNE_UNSOUND, backend.location(), "pack " + pack.brief()); }
+            try {
+                encrypted = backend.load(handle, packed.offset(), packed.length());
+                // Verified, so that corrupt data is not copied.
+                BlobReader.decryptVerified(packed, encrypted, 0, files.key());
+            } catch (MalformedException | MissingFileException | TruncatedFileException e) {
+                index.distrust(pack);
+                throw new Problem(
+                        e,
+                        ExitCode.CORRUPT,
+                        RepositoryMessage.PRUNE_UNSOUND,
+                        backend.location(),
+                        "pack " + pack.brief());
+            }
             writer.add(packed.blob(), encrypted, packed.uncompressedLength());
         }
     }

@@ -4,6 +4,7 @@ import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
+import dev.jangada.repository.check.PackChecker;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.PackedBlob;
@@ -14,7 +15,6 @@ import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.read.BoundedTreeReader;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -27,19 +27,23 @@ final class UsedBlobs {
 
     private final Backend backend;
     private final MasterIndex index;
-private final Set<Id> damaged;
+    private final Set<Id> damaged;
     private final BoundedTreeReader trees;
     private final PackChecker checker;
-private final BitSet used = new BitSet();
-private final Map<Id, Set<Blob>> lost = new ConcurrentHashMap<>();
+    private final BitSet used = new BitSet();
+    private final Map<Id, Set<Blob>> lost = new ConcurrentHashMap<>();
     private final Map<Id, PackQuality> worths = new ConcurrentHashMap<>();
-    private final Comparator<BlobLocation> bestFirst = Comparator.comparing((BlobLocation place) -> knownAsDamaged(place.pack())).thenComparing(place -> worth(place.pack()))
+    private final Comparator<BlobLocation> bestFirst = Comparator.comparing(
+                    (BlobLocation place) -> knownAsDamaged(place.pack()))
+            .thenComparing(place -> worth(place.pack()))
             .thenComparing(BlobLocation::pack)
             .thenComparingLong(place -> place.packed().offset());
 
-    UsedBlobs(Backend backend, MasterIndex index, BlobReader blobs, PackChecker checker) { this.checker = checker;
+    UsedBlobs(Backend backend, MasterIndex index, BlobReader blobs, PackChecker checker) {
+        this.checker = checker;
         this.backend = backend;
-        this.index = index; this.damaged = index.distrusted();
+        this.index = index;
+        this.damaged = index.distrusted();
         this.trees = new BoundedTreeReader(blobs);
     }
 
@@ -93,24 +97,31 @@ private final Map<Id, Set<Blob>> lost = new ConcurrentHashMap<>();
 
     private BlobLocation place(Blob blob) {
         List<BlobLocation> places = index.find(blob);
-        if (places.size() == 1) { return places.getFirst(); }
-// The other copies are deleted, so the chosen one must be intact, whatever is known about its pack.
-List<BlobLocation> ranked = places.stream().sorted(bestFirst).toList();
-return ranked.stream().filter(place -> !lostIn(place.pack()).contains(blob)).findFirst().orElse(ranked.getFirst());
-}
-
-/** Whether a pack was known to be corrupt or missing before the prune. */
-boolean knownAsDamaged(Id pack) { return damaged.contains(pack); }
-
-/** Returns the blobs that cannot be read from a pack. Reads it once, and not from the cache. */
-Set<Blob> lostIn(Id pack) {
-    Set<Blob> known = lost.get(pack);
-    if (known == null) {
-        known = checker.lostBlobs(pack, index.blobs(pack));
-        lost.put(pack, known);
+        if (places.size() == 1) {
+            return places.getFirst();
+        }
+        // The other copies are deleted, so the chosen one must be intact, whatever is known about its pack.
+        List<BlobLocation> ranked = places.stream().sorted(bestFirst).toList();
+        return ranked.stream()
+                .filter(place -> !lostIn(place.pack()).contains(blob))
+                .findFirst()
+                .orElse(ranked.getFirst());
     }
-    return known;
-}
+
+    /** Whether a pack was known to be corrupt or missing before the prune. */
+    boolean knownAsDamaged(Id pack) {
+        return damaged.contains(pack);
+    }
+
+    /** Returns the blobs that cannot be read from a pack. Reads it once, and not from the cache. */
+    Set<Blob> lostIn(Id pack) {
+        Set<Blob> known = lost.get(pack);
+        if (known == null) {
+            known = checker.lostBlobs(pack, index.blobs(pack));
+            lost.put(pack, known);
+        }
+        return known;
+    }
 
     /** Computed for all packs with needed blobs during planning, and constant afterwards. */
     private PackQuality worth(Id pack) {

@@ -28,6 +28,7 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -112,17 +113,21 @@ public final class BlobReader {
         }
         Exception last = null;
         for (BlobLocation place : intactFirst(places)) {
-    try { return load(place, decoder); }
-    catch (MalformedException | MissingFileException | TruncatedFileException e) { last = e; }
-    catch (Problem e) {
-        // A bad sector must not hide another copy.
-        var _ = DamageReason.ofOrThrow(e);
-        last = e;
-    }
-    index.distrust(place.pack());
-}
-        if (last instanceof Problem unreadable) { throw unreadable; }
-throw new Problem(
+            try {
+                return load(place, decoder);
+            } catch (MalformedException | MissingFileException | TruncatedFileException e) {
+                last = e;
+            } catch (Problem e) {
+                // A bad sector must not hide another copy.
+                var _ = DamageReason.ofOrThrow(e);
+                last = e;
+            }
+            index.distrust(place.pack());
+        }
+        if (last instanceof Problem unreadable) {
+            throw unreadable;
+        }
+        throw new Problem(
                 last,
                 ExitCode.CORRUPT,
                 RepositoryMessage.BLOB_DAMAGED,
@@ -133,10 +138,14 @@ throw new Problem(
     }
 
     private List<BlobLocation> intactFirst(List<BlobLocation> places) {
-    return places.size() == 1 ? places : places.stream().sorted(Comparator.comparing(place -> index.isDistrusted(place.pack()))).toList();
-}
+        return places.size() == 1
+                ? places
+                : places.stream()
+                        .sorted(Comparator.comparing(place -> index.isDistrusted(place.pack())))
+                        .toList();
+    }
 
-private <T> T load(BlobLocation place, Decoder<T> decoder) throws MalformedException {
+    private <T> T load(BlobLocation place, Decoder<T> decoder) throws MalformedException {
         PackedBlob packed = place.packed();
         var handle =
                 new Handle(FileKind.PACK, place.pack().toString(), packed.blob().type() == BlobType.TREE);
@@ -244,7 +253,8 @@ private <T> T load(BlobLocation place, Decoder<T> decoder) throws MalformedExcep
             if (blob.type() == BlobType.TREE) {
                 left.push(blob.id());
             }
-            return index.isReusable(blob); };
+            return index.isReusable(blob);
+        };
         boolean isComplete = index.isReusable(Blob.tree(root));
         while (isComplete && !left.isEmpty()) {
             Id tree = left.pop();

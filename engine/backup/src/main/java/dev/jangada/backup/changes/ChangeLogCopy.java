@@ -6,17 +6,23 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.RecentFiles;
-import java.util.ArrayList;
-import java.util.Collections;
+import dev.jangada.repository.format.Snapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Copies the change log of a cluster to a second repository. */
 public final class ChangeLogCopy {
 
     private ChangeLogCopy() {}
+
+    /** Whether a snapshot holds the folded part of a change log. */
+    public static boolean isOfChangeLog(Snapshot snapshot) {
+        return snapshot.tags().contains(ChangesSnapshot.TAG);
+    }
 
     /**
      * Adds to the log of the target what it lacks. What has expired in the source stays in the target, and what has expired in the
@@ -30,14 +36,15 @@ public final class ChangeLogCopy {
         ChangeLog log = ChangeLog.open(source, cluster);
         log.warnings().forEach(warn);
         ChangeLog before = ChangeLog.open(target, cluster);
-        if (!before.timelines().stream().allMatch(timeline -> has(log, timeline) && agrees(log, before, timeline))) {
+        if (!before.timelines().stream()
+                .allMatch(timeline -> (has(log, timeline) || isPast(log, timeline)) && agrees(log, before, timeline))) {
             warn.accept(
                     new Problem(ExitCode.INCOMPLETE, ChangesMessage.CHANGES_NOT_COPIED, cluster, target.location()));
             return Optional.empty();
         }
         RecentFiles copies = target.recent();
         Set<String> existing = copies.list().keySet();
-        List<Problem> damage = Collections.synchronizedList(new ArrayList<>());
+        Map<RecentName, Problem> damage = new ConcurrentHashMap<>();
         // The recent files come first, because the recorder deletes them.
         Workers.forEach(
                 log.catalog().unfolded().values().stream()
@@ -46,10 +53,12 @@ public final class ChangeLogCopy {
                         .filter(name -> !before.catalog().folded().index().covers(name.timeline(), name.span()))
                         .toList(),
                 copies.backend().connections(),
-                name -> copy(source.recent(), copies, name, damage::add));
-        damage.forEach(warn);
+                name -> copy(source.recent(), copies, name, problem -> damage.put(name, problem)));
         FoldedCopy.run(source, target, cluster, warn);
         ChangeLog copied = ChangeLog.open(target, cluster);
+        // A file that the recorder has folded and deleted in the meantime has arrived with the folded changes.
+        damage.keySet().removeIf(name -> copied.catalog().folded().index().covers(name.timeline(), name.span()));
+        damage.values().forEach(warn);
         deleteFolded(copies, cluster, copied.catalog().folded().index(), warn);
         if (RecorderSwitch.of(log) == RecorderSwitch.OFF) {
             // Otherwise the target would wait for more changes, and keep the last ones for ever.
@@ -84,6 +93,20 @@ public final class ChangeLogCopy {
                 .map(found -> found.last().revision())
                 .or(() -> folded.map(FoldIndex.Entry::floor))
                 .filter(revision -> revision >= timeline.last().revision())
+                .isPresent();
+    }
+
+    /**
+     * Whether a timeline had ended before the newest one of the source began. The source may lack it, or its end, because it is a new repository or
+     * has lost files, and that must not stop the copy of all later changes.
+     */
+    private static boolean isPast(ChangeLog source, Timeline timeline) {
+        return source.live()
+                .filter(live -> !live.id().equals(timeline.id())
+                        && live.spans()
+                                .getFirst()
+                                .from()
+                                .isAfter(timeline.last().time()))
                 .isPresent();
     }
 

@@ -68,7 +68,11 @@ public record Evidence(
         /** Its volume data, or a sample of all volume data, was read. The verdict is about the volume repository. */
         VOLUMES,
         /** A real control plane was started from it. The verdicts are those of {@link DrillRecord.Verdict}. */
-        DRILL;
+        DRILL,
+        /** All backups up to this one were copied to a second repository. The first remark is its location. */
+        COPY,
+        /** A check of the repository found that it cannot be read completely, or, with a good verdict, that it can again. */
+        DAMAGE;
 
         /** The word in tags and JSON. */
         public String word() {

@@ -20,6 +20,7 @@ public final class EvidenceIndex {
 
     private final List<EvidenceEntry> entries;
     private final TrustedTime time;
+    private final Map<String, EvidenceEntry> damage = new HashMap<>();
 
     /**
      * Indexes evidence, in any order.
@@ -33,6 +34,11 @@ public final class EvidenceIndex {
                         .thenComparing(EvidenceEntry::begun)
                         .thenComparing(EvidenceEntry::id))
                 .toList();
+        // Each of these is dated after the one before it, whatever the clock said.
+        this.entries.stream()
+                .filter(entry -> entry.kind() == Kind.DAMAGE)
+                .forEach(entry -> damage.merge(
+                        entry.about().id(), entry, (one, other) -> one.begun().isAfter(other.begun()) ? one : other));
     }
 
     /** All evidence, oldest first. */
@@ -40,9 +46,28 @@ public final class EvidenceIndex {
         return entries;
     }
 
-    /** The newest verification of a backup's content, good or bad. */
+    /**
+     * The newest verification of a backup's content, good or bad. Damage that a check of the repository has found counts as a failed one
+     * until it is healed; that also voids the verifications that failed because of it.
+     */
     public Optional<EvidenceEntry> verification(Backup backup) {
-        return newest(entry -> entry.verifies(backup));
+        Optional<EvidenceEntry> checked = damage(backup);
+        int voidUpTo = checked.filter(EvidenceEntry::good).map(entries::indexOf).orElse(-1);
+        Optional<EvidenceEntry> verified = newest(
+                entry -> entry.verifies(backup) && (entry.good() || voidUpTo < 0 || entries.indexOf(entry) > voidUpTo));
+        return checked.filter(entry -> !entry.good())
+                .map(open -> verified.filter(entry -> !entry.good()).orElse(open))
+                .or(() -> verified);
+    }
+
+    /** The newest record that a check has found a backup damaged, or healed. */
+    public Optional<EvidenceEntry> damage(Backup backup) {
+        return Optional.ofNullable(damage.get(backup.id().toString()));
+    }
+
+    /** Whether a backup is known to be damaged. */
+    public boolean isDamaged(Backup backup) {
+        return verification(backup).filter(entry -> !entry.good()).isPresent();
     }
 
     /** The newest restore from a backup, good or bad. */

@@ -6,6 +6,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.read.SnapshotTree;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ public final class EvidenceStore {
      * @throws Problem if it cannot be stored
      */
     public Stored add(Evidence evidence) {
-        return add(evidence, Optional.empty());
+        return add(evidence, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -49,17 +50,39 @@ public final class EvidenceStore {
      * @throws Problem if it cannot be stored
      */
     public Stored add(Evidence evidence, DrillRecord drill) {
-        return add(evidence, Optional.of(drill));
+        return add(evidence, Optional.of(drill), drill.userCheck());
     }
 
-    private Stored add(Evidence evidence, Optional<DrillRecord> drill) {
-        SnapshotWriter writer = repository.write(Optional.empty());
+    /**
+     * Stores the summary of a record whose file is damaged as a new record. The caller removes the old one.
+     *
+     * @throws Problem if it cannot be stored
+     */
+    public Stored addSummary(EvidenceEntry damaged) {
+        return add(
+                new Evidence(
+                        damaged.kind(),
+                        damaged.about(),
+                        damaged.begun(),
+                        damaged.took(),
+                        damaged.verdict(),
+                        damaged.by(),
+                        damaged.tool(),
+                        Map.of(),
+                        List.of("The details were lost with the damaged record "
+                                + damaged.id().brief() + ".")),
+                Optional.empty(),
+                damaged.userCheck());
+    }
+
+    private Stored add(Evidence evidence, Optional<DrillRecord> drill, Optional<Evidence.Verdict> userCheck) {
+        SnapshotWriter writer = repository.writeWithSmallBuffers();
         EvidenceEntry entry;
         try (writer) {
             NodeAttributes attributes = NodeAttributes.of(0600, evidence.begun());
             drill.ifPresent(report -> writer.root().file(DRILL_FILE, attributes, DrillDocument.write(report)));
             writer.root().file(FILE, attributes, EvidenceDocument.write(evidence));
-            var written = writer.finish(tree -> snapshot(evidence, drill, tree));
+            var written = writer.finish(tree -> snapshot(evidence, userCheck, tree));
             entry = EvidenceEntry.of(written.id(), written.snapshot()).orElseThrow();
         }
         return new Stored(entry, writer.lockProblem());
@@ -72,7 +95,7 @@ public final class EvidenceStore {
      */
     public record Stored(EvidenceEntry entry, Optional<Problem> lockLeftBehind) {}
 
-    private static Snapshot snapshot(Evidence evidence, Optional<DrillRecord> drill, Id tree) {
+    private static Snapshot snapshot(Evidence evidence, Optional<Evidence.Verdict> userCheck, Id tree) {
         return new Snapshot(
                 evidence.begun(),
                 tree,
@@ -80,7 +103,7 @@ public final class EvidenceStore {
                 List.of("/" + FILE),
                 evidence.about().cluster(),
                 evidence.by().toString(),
-                EvidenceEntry.tags(evidence, drill.flatMap(DrillRecord::userCheck)),
+                EvidenceEntry.tags(evidence, userCheck),
                 evidence.tool());
     }
 
@@ -122,7 +145,14 @@ public final class EvidenceStore {
      * @throws Problem if it is missing or damaged, or has a newer format
      */
     public DrillRecord readDrill(EvidenceEntry drill) {
-        try (InputStream file = repository.tree(drill.tree()).read(DRILL_FILE)) {
+        SnapshotTree files = repository.tree(drill.tree());
+        if (files.find(DRILL_FILE).isEmpty()) {
+            throw new Problem(
+                    ExitCode.CORRUPT,
+                    EvidenceMessage.DRILL_REPORT_LOST,
+                    drill.id().brief());
+        }
+        try (InputStream file = files.read(DRILL_FILE)) {
             return DrillDocument.read(file.readNBytes(MAX_DRILL_BYTES));
         } catch (IOException e) {
             throw damaged(drill, e);

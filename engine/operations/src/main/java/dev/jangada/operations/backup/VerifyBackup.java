@@ -4,35 +4,97 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.catalog.RestorePoint;
+import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
-import dev.jangada.volumes.maintenance.VolumeVerifier;
-import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.maintenance.VolumeNeeds;
+import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads all data of a backup, compares it with its manifest, and stores the verdict in the repository as an audit record. */
+/**
+ * Reads all data of a backup, compares it with its manifest, and stores the verdict in the repository as an audit record. Damage is traced
+ * to its packs and to everything else that it affects.
+ */
 public final class VerifyBackup implements AutoCloseable {
+    /**
+     * What to verify.
+     *
+     * @param withVolumes whether the volume data that the backup needs is read. If not, it must still exist and not be known as damaged
+     * @param storeEvidence whether the verdict is stored in the repository
+     */
+    public record Request(boolean withVolumes, boolean storeEvidence) {
+        public static final Request ALL = new Request(true, true);
+        public static final Request WITHOUT_VOLUMES = new Request(false, true);
+    }
+
+    /** Follows a verification. */
+    public interface Listener {
+        /** Ignores the progress. */
+        Listener NONE = new Listener() {};
+
+        /** This many more bytes of the backup were read. Called from any thread. */
+        default void read(long bytes) {}
+
+        /** The backup is verified, and its volume data is next. */
+        default void verified(Verification verification) {}
+
+        /** Called before volume data is read. */
+        default CheckProgress readsVolumes() {
+            return CheckProgress.NONE;
+        }
+    }
+
+    /**
+     * What is known of the volume data that the backup needs.
+     *
+     * @param damage what is damaged or missing. After reading, that includes the volume data of the cluster's other backups
+     * @param affected the volume backups that cannot be restored completely
+     */
+    public record Volumes(State state, long bytesRead, Optional<Problem> damage, List<VolumeBackup> affected) {
+        /** Whether it was read. */
+        public enum State {
+            /** The backup needs none. */
+            NONE,
+            /** The request omits it. */
+            OMITTED,
+            READ
+        }
+    }
 
     /**
      * The result of a verification. A damaged backup is a result, not an error.
      *
-     * @param warning why the audit record could not be stored, or the repository's lock could not be deleted. It is only a warning,
-     *     because it must not hide the verdict
+     * @param warnings such as a verdict that could not be stored, which must not hide it
      */
-    public record Result(Verification verification, Optional<Problem> warning) {
+    public record Result(Verification verification, Volumes volumes, List<Problem> warnings) {
+        /** Whether nothing is damaged or missing. */
+        public boolean isIntact() {
+            return verification.valid() && volumes.damage().isEmpty();
+        }
+
+        /** The first of the warnings. */
+        public Optional<Problem> warning() {
+            return warnings.stream().findFirst();
+        }
 
         /** Whether storing the audit record has failed. */
         public boolean isRecordLost() {
-            return warning.filter(problem -> problem.message() == BackupOperationMessage.EVIDENCE_NOT_KEPT)
-                    .isPresent();
+            return warnings.stream().anyMatch(problem -> problem.message() == BackupOperationMessage.EVIDENCE_NOT_KEPT);
         }
     }
 
@@ -49,8 +111,18 @@ public final class VerifyBackup implements AutoCloseable {
     /**
      * Opens the repository without the cache, so that the stored files are read.
      *
-     * @param chooser chooses one of the repository's backups
+     * @param id an ID, the beginning of one, or {@code latest}
+     * @param allClusters whether {@code latest} is the latest of all clusters
      * @throws Problem if the repository cannot be opened, or there is no such backup
+     */
+    public static VerifyBackup plan(Cluster cluster, String id, boolean allClusters) {
+        return plan(cluster, backups -> cluster.backups().find(backups, id, allClusters));
+    }
+
+    /**
+     * Opens the repository as the other method does.
+     *
+     * @param chooser chooses one of the repository's backups
      */
     public static VerifyBackup plan(Cluster cluster, Function<Backups, Backup> chooser) {
         Repository repository = cluster.repository().openUncached();
@@ -62,68 +134,96 @@ public final class VerifyBackup implements AutoCloseable {
         }
     }
 
+    /** Verifies the backup without its volume data. */
+    public Result run(boolean storeEvidence, Clock clock, VerifyOptions.Progress listener) {
+        return run(new Request(false, storeEvidence), new Listener() {
+            @Override
+            public void read(long bytes) {
+                listener.read(bytes);
+            }
+        });
+    }
+
     /**
      * Verifies the backup.
      *
-     * @param storeEvidence whether the verdict is stored in the repository
+     * @throws Problem if the repository cannot be reached
      */
-    public Result run(boolean storeEvidence, Clock clock, VerifyOptions.Progress listener) {
-        Verification verification =
-                new Backups(repository).verify(backup, new VerifyOptions(cluster.workFolder(), clock, listener));
-        return storeEvidence
-                ? record(repository, verification, cluster.tool())
-                : new Result(verification, Optional.empty());
-    }
-
-    /**
-     * Verifies the volume data of the backup.
-     *
-     * @return empty if it has none
-     */
-    public Optional<VolumeVerifier.Result> volumes(boolean storeEvidence, Clock clock, CheckProgress progress) {
-        return new VolumeVerifier(
-                        repository, backup, Optional.of(cluster.tool()).filter(_ -> storeEvidence), clock)
-                .all(progress);
-    }
-
-    /** Whether volumes were backed up with the backup. */
-    public boolean hasVolumes() {
-        return new VolumeStore(repository)
-                .runs()
-                .of(backup)
-                .filter(run -> run.volumes() > 0)
-                .isPresent();
-    }
-
-    static Result record(Repository repository, Verification verification, String tool) {
-        try {
-            return new Result(verification, store(repository, verification, tool));
-        } catch (Problem problem) {
-            return new Result(
-                    verification,
-                    Optional.of(
-                            new Problem(problem, ExitCode.DONE, BackupOperationMessage.EVIDENCE_NOT_KEPT, problem)));
+    public Result run(Request request, Listener listener) {
+        Verification verification = new Backups(repository)
+                .verify(backup, new VerifyOptions(cluster.workFolder(), cluster.clock(), listener::read));
+        var warnings = new ArrayList<Problem>();
+        var check = new CheckRepository(cluster, repository);
+        if (request.storeEvidence()) {
+            record(repository, verification, cluster.tool()).ifPresent(warnings::add);
         }
+        listener.verified(verification);
+        var catalog = RepositoryCatalog.of(repository);
+        RestorePoint point = catalog.point(backup);
+        // Users without volume backups need no access to their repository.
+        boolean mayHaveVolumes = request.withVolumes()
+                || !catalog.runs(Optional.of(backup.cluster())).isEmpty();
+        VolumeNeeds needs = mayHaveVolumes ? point.needs() : VolumeNeeds.NONE;
+        Optional<Problem> missing = point.missing().problem(repository.location());
+        boolean isNeeded = !needs.volumes().isEmpty() || missing.isPresent();
+        boolean readsVolumes = isNeeded && request.withVolumes();
+        if (request.storeEvidence()) {
+            warnings.addAll(check.reassess(!verification.valid(), missing.isPresent() && !readsVolumes));
+        }
+        Volumes volumes;
+        if (readsVolumes) {
+            CheckRepository.Scrub read =
+                    check.verifyVolumes(backup, needs, request.storeEvidence(), listener.readsVolumes());
+            warnings.addAll(read.warnings());
+            volumes = new Volumes(
+                    Volumes.State.READ,
+                    read.bytesRead(),
+                    missing.or(read::damage),
+                    affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
+        } else if (isNeeded) {
+            OpenDamage known = OpenDamage.read(repository);
+            List<VolumeBackup> affected = affected(needs.volumes(), known);
+            Optional<Problem> damage = known.only(LossKind.VOLUME_BACKUP::equals)
+                    .of(Optional.of(backup.cluster()))
+                    .problem()
+                    .filter(_ -> !affected.isEmpty());
+            volumes = new Volumes(Volumes.State.OMITTED, 0, missing.or(() -> damage), affected);
+        } else {
+            volumes = new Volumes(Volumes.State.NONE, 0, Optional.empty(), List.of());
+        }
+        if (request.storeEvidence()) {
+            StatusPublisher.refresh(cluster, repository, backup.cluster());
+        }
+        return new Result(verification, volumes, warnings);
     }
 
-    private static Optional<Problem> store(Repository repository, Verification verification, String tool) {
-        return new EvidenceStore(repository)
-                .add(Evidence.of(
-                        Evidence.Kind.VERIFY,
-                        verification.backup(),
-                        verification.startedAt(),
-                        verification.took(),
-                        verification.valid() ? Evidence.Verdict.OK : Evidence.Verdict.FAILED,
-                        tool,
-                        Map.of(
-                                "objects", verification.objects(),
-                                "bytes", verification.bytes(),
-                                "findings", (long) verification.findings().size()),
-                        verification.findings().stream()
-                                .map(Problem::getMessage)
-                                .map(String::valueOf)
-                                .toList()))
-                .lockLeftBehind();
+    private static List<VolumeBackup> affected(List<VolumeBackup> volumes, OpenDamage damage) {
+        return volumes.stream()
+                .filter(volume -> damage.has(LossKind.VOLUME_BACKUP, volume.id()))
+                .toList();
+    }
+
+    /** Stores the verdict, and returns a warning if it cannot, or the repository's lock cannot be deleted. */
+    static Optional<Problem> record(Repository repository, Verification verification, String tool) {
+        try {
+            return new EvidenceStore(repository)
+                    .add(Evidence.of(
+                            Evidence.Kind.VERIFY,
+                            verification.backup(),
+                            verification.startedAt(),
+                            verification.took(),
+                            verification.valid() ? Evidence.Verdict.OK : Evidence.Verdict.FAILED,
+                            tool,
+                            Map.of("objects", verification.objects(), "bytes", verification.bytes(), "findings", (long)
+                                    verification.findings().size()),
+                            verification.findings().stream()
+                                    .map(Problem::getMessage)
+                                    .map(String::valueOf)
+                                    .toList()))
+                    .lockLeftBehind();
+        } catch (Problem problem) {
+            return Optional.of(new Problem(problem, ExitCode.DONE, BackupOperationMessage.EVIDENCE_NOT_KEPT, problem));
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.jangada.hosts.inventory.Host;
 import dev.jangada.operations.access.FakeUser;
 import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.HostOverrides;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -62,10 +63,9 @@ class BackupRulesTest {
             Files.deleteIfExists(place.resolve("locks"));
             Files.createFile(place.resolve("locks"));
             var verification = new Verification(backup, Instant.now(), Duration.ZERO, 0, 0, 0, false, List.of());
-            VerifyBackup.Result result = VerifyBackup.record(repository, verification, "jangada");
 
-            assertThat(result.isRecordLost()).isTrue();
-            assertThat(result.verification().valid()).isTrue();
+            assertThat(VerifyBackup.record(repository, verification, "jangada").map(Problem::message))
+                    .contains(BackupOperationMessage.EVIDENCE_NOT_KEPT);
         }
     }
 }

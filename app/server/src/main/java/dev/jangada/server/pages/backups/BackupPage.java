@@ -280,6 +280,8 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
             case REHEARSAL -> BackupsMessage.DID_REHEARSE;
             case CHANGES -> BackupsMessage.DID_CHECK_CHANGES;
             case VOLUMES -> BackupsMessage.DID_CHECK_VOLUMES;
+            case COPY -> BackupsMessage.DID_COPY;
+            case DAMAGE -> BackupsMessage.DID_CHECK_REPOSITORY;
             case DRILL -> BackupsMessage.DID_DRILL;
         };
     }

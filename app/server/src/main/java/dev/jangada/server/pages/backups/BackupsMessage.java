@@ -156,5 +156,7 @@ enum BackupsMessage implements Message {
     DRILL_HOST,
     DRILL_FLAGS_FROM,
     DRILL_STEPS,
-    DRILL_STEP
+    DRILL_STEP,
+    DID_COPY,
+    DID_CHECK_REPOSITORY
 }

@@ -1,0 +1,111 @@
+package dev.jangada.backup.verify;
+
+import dev.jangada.backup.format.Backup;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What checks have found damaged or missing in a repository, and is neither healed nor gone. */
+public record OpenDamage(Set<KnownDamage.Loss> losses) {
+    private static final int MAX_NAMED = 5;
+
+    public OpenDamage {
+        losses = Set.copyOf(losses);
+    }
+
+    /**
+     * The damage that a status reports in addition to {@link EvidenceIndex#isDamaged damaged backups}.
+     *
+     * @param snapshots the IDs of the snapshots in the outer repository
+     */
+    public static Optional<Problem> of(Repository repository, String cluster, Set<Id> snapshots) {
+        return read(repository)
+                .existing(snapshots)
+                .of(Optional.of(cluster))
+                .only(kind -> kind != LossKind.BACKUP)
+                .problem();
+    }
+
+    /** Reads the damage log. For an intact repository, that takes one listing. */
+    public static OpenDamage read(Repository repository) {
+        var losses = new HashSet<KnownDamage.Loss>();
+        for (DamageLog.State state : repository.damageLog().read()) {
+            losses.addAll(state.damage().losses());
+            state.unreadable().forEach(path -> losses.add(LossKind.OTHER.loss(path, "", path)));
+        }
+        return new OpenDamage(losses);
+    }
+
+    /** Leaves out what has been removed from the outer repository since the last check. */
+    public OpenDamage existing(Set<Id> snapshots) {
+        return filter(loss -> !LossKind.of(loss).endsWithSnapshot() || snapshots.contains(Id.parse(loss.id())));
+    }
+
+    /** Leaves out what belongs to other clusters, if one is given. */
+    public OpenDamage of(Optional<String> cluster) {
+        return filter(loss ->
+                loss.cluster().isEmpty() || cluster.map(loss.cluster()::equals).orElse(true));
+    }
+
+    /** The losses of some kinds. */
+    public OpenDamage only(Predicate<LossKind> kinds) {
+        return filter(loss -> kinds.test(LossKind.of(loss)));
+    }
+
+    private OpenDamage filter(Predicate<KnownDamage.Loss> wanted) {
+        return new OpenDamage(losses.stream().filter(wanted).collect(Collectors.toSet()));
+    }
+
+    /** Whether a snapshot has a loss of a kind. */
+    public boolean has(LossKind kind, Id snapshot) {
+        String id = snapshot.toString();
+        return losses.stream().anyMatch(loss -> loss.id().equals(id) && LossKind.of(loss) == kind);
+    }
+
+    /** Whether some of the volume data that a restore from a backup uses is damaged or missing. */
+    public boolean affectsVolumesOf(Backup backup) {
+        return has(LossKind.DAMAGED_VOLUMES, backup.id()) || has(LossKind.MISSING_VOLUMES, backup.id());
+    }
+
+    /** What is damaged, and what to do; empty if nothing is. */
+    public Optional<Problem> problem() {
+        return Stream.of(LossKind.values())
+                .flatMap(kind -> describe(kind).stream())
+                .reduce((one, other) -> LocalizedMessage.of(VerifyMessage.LOSS_AND, one, other))
+                .map(all -> new Problem(ExitCode.CORRUPT, VerifyMessage.DAMAGE_FOUND, all));
+    }
+
+    private Optional<LocalizedMessage> describe(LossKind kind) {
+        List<String> names = only(kind::equals).losses.stream()
+                .map(KnownDamage.Loss::name)
+                .distinct()
+                .sorted()
+                .toList();
+        Message message = switch (kind) {
+            case BACKUP -> VerifyMessage.LOST_BACKUPS;
+            case CHANGES -> VerifyMessage.LOST_CHANGES;
+            case AUDIT_RECORD -> VerifyMessage.LOST_AUDIT_RECORDS;
+            case VOLUME_RUN -> VerifyMessage.LOST_VOLUME_RUNS;
+            case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
+            case DAMAGED_VOLUMES -> VerifyMessage.LOST_VOLUME_DATA;
+            case MISSING_VOLUMES -> VerifyMessage.MISSING_VOLUME_DATA;
+            case OTHER -> VerifyMessage.LOST_FILES;
+        };
+        String some = names.stream()
+                .limit(MAX_NAMED)
+                .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));
+        return names.isEmpty() ? Optional.empty() : Optional.of(LocalizedMessage.of(message, names.size(), some));
+    }
+}

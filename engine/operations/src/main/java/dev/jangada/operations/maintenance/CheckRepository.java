@@ -1,0 +1,282 @@
+package dev.jangada.operations.maintenance;
+
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.check.CheckProgress;
+import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.check.ScrubPosition;
+import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.documents.DamageReason;
+import dev.jangada.repository.format.Blob;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.NodeAttributes;
+import dev.jangada.repository.index.MasterIndex;
+import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.maintenance.VolumeNeeds;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
+import dev.jangada.volumes.store.VolumeStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Looks for damaged and missing data of all kinds, and records what it finds. Every check reads known damage again, so a record ends only
+ * when the data is healed or gone. Damage is a result, not an error. The caller closes the repository.
+ */
+public final class CheckRepository {
+    /** Runs of volume backups read the volume data. If none has for so long, the run of the other backups does. */
+    private static final Duration MAX_VOLUME_SCRUB_AGE = Duration.ofDays(8);
+
+    private static final String SCRUB_FILE = "scrub.json";
+    private static final String VOLUME_SCRUB_FILE = "volumescrub.json";
+
+    /** The check of one of the two repositories. */
+    public record Part(String location, CheckReport report) {}
+
+    /**
+     * The result of a check.
+     *
+     * @param volumes empty if there is no volume repository
+     * @param volumeBackups to name the affected snapshots of the volume repository
+     * @param warnings those with {@link ExitCode#CORRUPT} are damage
+     */
+    public record Result(
+            Part outer,
+            Optional<Part> volumes,
+            VolumeCatalog volumeBackups,
+            MissingVolumes missing,
+            List<Problem> warnings) {
+        public boolean isIntact() {
+            return outer.report().isIntact()
+                    && volumes.map(part -> part.report().isIntact()).orElse(true)
+                    && missing.isEmpty()
+                    && warnings.stream().noneMatch(warning -> warning.exitCode() == ExitCode.CORRUPT);
+        }
+    }
+
+    /**
+     * The result of reading some of the data.
+     *
+     * @param open all known damage of the cluster in the checked repositories, including what was found earlier
+     */
+    public record Scrub(long bytesRead, OpenDamage open, List<Problem> warnings) {
+        /** What is damaged, and what to do; empty if nothing is. */
+        public Optional<Problem> damage() {
+            return open.problem();
+        }
+
+        private Scrub and(Scrub other) {
+            var losses = new HashSet<>(open.losses());
+            losses.addAll(other.open.losses());
+            return new Scrub(
+                    bytesRead + other.bytesRead,
+                    new OpenDamage(losses),
+                    Stream.concat(warnings.stream(), other.warnings.stream()).toList());
+        }
+    }
+
+    private final Cluster cluster;
+    private final Repository repository;
+
+    public CheckRepository(Cluster cluster, Repository repository) {
+        this.cluster = cluster;
+        this.repository = repository;
+    }
+
+    /**
+     * Checks the structure of both repositories, and that everything exists that backups and moments need.
+     *
+     * @param packs which packs are read completely
+     * @throws Problem if the repository cannot be reached
+     */
+    public Result run(PackSelection packs, CheckProgress progress) {
+        var recorder = new DamageRecorder(cluster, repository, true);
+        CheckReport outer = recorder.checkOuter(packs, true, progress).report();
+        DamageRecorder.Volumes volumes = recorder.checkVolumes(packs, true, Optional.empty(), progress);
+        boolean isAnyAffected =
+                volumes.report().filter(report -> !report.affected().isEmpty()).isPresent();
+        return new Result(
+                new Part(repository.location(), outer),
+                volumes.report()
+                        .map(report ->
+                                new Part(repository.nested().orElseThrow().location(), report)),
+                isAnyAffected ? new VolumeStore(repository).catalog(Optional.empty()) : VolumeCatalog.EMPTY,
+                volumes.missing(),
+                Stream.concat(volumes.problems().stream(), recorder.finish().stream())
+                        .toList());
+    }
+
+    /**
+     * Reads the next share of the backups, changes and records, and looks for missing volume backups. It also reads the next share of the
+     * volume data if no run of volume backups does. See {@link ScrubPosition} for the size of a share.
+     */
+    public Scrub scrub() {
+        Scrub outer = nextShare(SCRUB_FILE, repository.location(), (packs, isThorough) -> {
+            var recorder = new DamageRecorder(cluster, repository, true);
+            DamageRecorder.Outer found = recorder.checkOuter(packs, isThorough, CheckProgress.NONE);
+            return new Scrub(found.report().bytesRead(), found.damage().of(cluster.name()), recorder.finish());
+        });
+        var catalog = RepositoryCatalog.of(repository);
+        if (!catalog.runs(Optional.empty()).isEmpty() && isVolumeScrubOverdue()) {
+            return outer.and(scrubVolumes());
+        }
+        boolean isSuspect = !repository.damageLog().read(DamageLog.Scope.NESTED).isEmpty()
+                || !DamageRecorder.missing(catalog).isEmpty();
+        return isSuspect
+                ? outer.and(volumes(PackSelection.none(), true, Optional.empty(), true, CheckProgress.NONE))
+                : outer;
+    }
+
+    private boolean isVolumeScrubOverdue() {
+        Instant now = cluster.clock().instant();
+        return !cluster.settings().volumes().enabled()
+                || position(VOLUME_SCRUB_FILE)
+                        .map(last -> Duration.between(last.at(), now).abs().compareTo(MAX_VOLUME_SCRUB_AGE) > 0)
+                        .orElse(true);
+    }
+
+    /** Reads the next share of the volume data, and looks for missing volume backups. */
+    public Scrub scrubVolumes() {
+        List<Backup> backups = new Backups(repository).list(cluster.name());
+        return nextShare(
+                VOLUME_SCRUB_FILE,
+                repository.nested().orElse(repository).location(),
+                (packs, isThorough) -> volumes(
+                        packs,
+                        isThorough,
+                        backups.reversed().stream()
+                                .findFirst()
+                                .filter(_ -> repository.nested().isPresent()),
+                        true,
+                        CheckProgress.NONE));
+    }
+
+    private Scrub nextShare(String file, String location, BiFunction<PackSelection, Boolean, Scrub> check) {
+        Instant now = cluster.clock().instant();
+        ScrubPosition position = position(file).orElseGet(() -> ScrubPosition.first(now));
+        var _ = save(file, position.begun(now));
+        Scrub scrub = check.apply(position.packs(now), position.completesRound(now));
+        ScrubPosition next = position.finished(now);
+        var warnings = new ArrayList<>(scrub.warnings());
+        save(file, next).ifPresent(warnings::add);
+        // A single long pause, or a wrong clock, is made up for by the next run.
+        if (position.isBehind() && next.isBehind()) {
+            warnings.add(new Problem(ExitCode.DONE, UpkeepMessage.SCRUB_BEHIND, location));
+        }
+        return new Scrub(scrub.bytesRead(), scrub.open(), warnings);
+    }
+
+    private Optional<ScrubPosition> position(String file) {
+        try {
+            return repository.loadStatus(file).flatMap(ScrubPosition::parse);
+        } catch (Problem reportedWhenSaving) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Problem> save(String file, ScrubPosition position) {
+        try {
+            repository.saveStatus(file, position.json());
+            return Optional.empty();
+        } catch (Problem problem) {
+            return Optional.of(new Problem(problem, ExitCode.DONE, UpkeepMessage.SCRUB_NOT_RECORDED, problem));
+        }
+    }
+
+    /**
+     * Reads the volume data that a backup needs.
+     *
+     * @param storesResult whether the result is recorded
+     */
+    public Scrub verifyVolumes(Backup backup, VolumeNeeds needs, boolean storesResult, CheckProgress progress) {
+        PackSelection packs =
+                repository.nested().map(volumes -> packs(volumes, needs)).orElseGet(PackSelection::none);
+        return volumes(packs, true, Optional.of(backup), storesResult, progress);
+    }
+
+    private Scrub volumes(
+            PackSelection packs, boolean isThorough, Optional<Backup> read, boolean stores, CheckProgress progress) {
+        var recorder = new DamageRecorder(cluster, repository, stores);
+        DamageRecorder.Volumes found = recorder.checkVolumes(packs, isThorough, read, progress);
+        return new Scrub(
+                found.report().map(CheckReport::bytesRead).orElse(0L),
+                found.damage().of(read.map(Backup::cluster).or(cluster::name)),
+                Stream.concat(found.problems().stream(), recorder.finish().stream())
+                        .toList());
+    }
+
+    private static PackSelection packs(Repository volumes, VolumeNeeds needs) {
+        var packs = new HashSet<Id>();
+        try {
+            MasterIndex index = volumes.reloadIndex();
+            for (VolumeBackup volume : needs.volumes()) {
+                new StoredTree(volumes, Node.directory("root", NodeAttributes.of(0, volume.time()), volume.tree()))
+                        .walk(
+                                "",
+                                (_, node) -> node.content()
+                                        .forEach(blob ->
+                                                index.find(Blob.data(blob)).forEach(place -> packs.add(place.pack()))));
+            }
+            return packs::contains;
+        } catch (Problem problem) {
+            var _ = DamageReason.ofOrThrow(problem);
+            return PackSelection.all();
+        }
+    }
+
+    /**
+     * Records what the open repository could not read, and ends the records of what is healed or gone. If nothing is known or suspected,
+     * this takes one listing. It never fails the work that it follows.
+     *
+     * @return warnings
+     */
+    public List<Problem> reassess() {
+        return reassess(false, false);
+    }
+
+    /**
+     * As {@link #reassess()}, after a step that has come across damage which it cannot locate.
+     *
+     * @param isOuterSuspect whether the outer repository is checked in any case
+     * @param areVolumesSuspect whether the volume repository is
+     */
+    public List<Problem> reassess(boolean isOuterSuspect, boolean areVolumesSuspect) {
+        var recorder = new DamageRecorder(cluster, repository, true);
+        try {
+            for (DamageLog.State known : repository.damageLog().read()) {
+                switch (known.scope()) {
+                    case OUTER -> {
+                        if (isOuterSuspect
+                                || !known.isEmpty()
+                                || !repository.suspectPacks().isEmpty()) {
+                            recorder.checkOuter(PackSelection.none(), true, CheckProgress.NONE);
+                        }
+                    }
+                    case NESTED -> {
+                        if (areVolumesSuspect || !known.isEmpty() || repository.hasSuspectNestedPacks()) {
+                            recorder.checkVolumes(PackSelection.none(), true, Optional.empty(), CheckProgress.NONE);
+                        }
+                    }
+                }
+            }
+            return recorder.finish();
+        } catch (Problem problem) {
+            return List.of(new Problem(problem, ExitCode.DONE, UpkeepMessage.DAMAGE_NOT_RECORDED, problem));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.jangada.operations.maintenance;
+
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.PassphraseSource;
+import dev.jangada.operations.catalog.DataKind;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.copy.CopiedSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Copies backups to a second repository, with everything that they need. It only adds, skips what is damaged, and stores again what is known
+ * to be damaged in the target. The caller closes the source.
+ */
+public final class CopyBackups {
+    /**
+     * What to copy.
+     *
+     * @param ids the backups; without any, all backups and recorded changes
+     * @param allClusters whether all clusters in the repository are meant, if there are no IDs
+     */
+    public record Request(List<String> ids, boolean allClusters) {
+        /** Everything of the cluster. */
+        public static final Request ALL = new Request(List.of(), false);
+
+        public Request {
+            ids = List.copyOf(ids);
+        }
+    }
+
+    /** Follows a copy. */
+    public interface Listener {
+        /** Ignores the progress. */
+        Listener NONE = new Listener() {};
+
+        /** The target has a volume backup. */
+        default void volume(CopiedSnapshot copied) {}
+
+        /** The target has a backup. */
+        default void backup(CopiedSnapshot copied) {}
+    }
+
+    /**
+     * What the target has, including what it had before.
+     *
+     * @param cluster whose backups were wanted; empty for all, or for named ones
+     * @param clusters the clusters that have backups in the source
+     * @param changes up to where it has the changes of each cluster
+     * @param lost what was not copied because it is damaged or missing
+     * @param skipped what else was not copied, such as a snapshot that cannot be read and may be a backup
+     */
+    public record Result(
+            Optional<String> cluster,
+            List<String> clusters,
+            List<CopiedSnapshot> backups,
+            List<CopiedSnapshot> volumes,
+            Map<String, Point> changes,
+            List<Problem> lost,
+            List<Problem> skipped,
+            List<Problem> warnings) {
+        public ExitCode exitCode() {
+            if (!lost.isEmpty()) {
+                return ExitCode.CORRUPT;
+            }
+            return skipped.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
+        }
+    }
+
+    private final Cluster cluster;
+    private final Repository source;
+    private final Supplier<Repository> target;
+    private final String location;
+    private final boolean closesTarget;
+
+    /** Copies to an open repository, which the caller closes. */
+    public CopyBackups(Cluster cluster, Repository source, Repository target) {
+        this(cluster, source, target.location(), () -> target, false);
+    }
+
+    /** Copies to a repository that each run opens and closes, so that a failure to open it is recorded too. */
+    public CopyBackups(Cluster cluster, Repository source, RepositoryLocation target, PassphraseSource passphrase) {
+        this(cluster, source, target.toString(), () -> cluster.repository().open(target, passphrase), true);
+    }
+
+    private CopyBackups(
+            Cluster cluster, Repository source, String location, Supplier<Repository> target, boolean closesTarget) {
+        this.location = location;
+        this.cluster = cluster;
+        this.source = source;
+        this.target = target;
+        this.closesTarget = closesTarget;
+    }
+
+    /**
+     * Copies. Without IDs, the outcome is stored in the source as an audit record, if this user may write there.
+     *
+     * @throws Problem if a repository cannot be read or written; what was copied before stays
+     */
+    public Result run(Request request, Listener listener) {
+        Instant begun = cluster.clock().instant();
+        var catalog = RepositoryCatalog.of(source);
+        var backups = new Backups(source);
+        boolean isAll = request.ids().isEmpty();
+        Optional<String> whose = request.allClusters() || !isAll
+                ? Optional.empty()
+                : cluster.backups().clusterIn(backups);
+        List<Backup> wanted = isAll
+                ? catalog.backups(whose)
+                : request.ids().stream()
+                        .map(id -> cluster.backups().find(backups, id, false))
+                        .toList();
+        var record = new CopyRecord(cluster, source, isAll ? wanted : List.of(), begun);
+        Repository opened;
+        try {
+            opened = target.get();
+        } catch (Problem problem) {
+            record.notOpened(catalog, location, problem);
+            throw problem;
+        }
+        try {
+            var transfer = new Transfer(catalog, opened, whose, wanted, isAll, listener);
+            DataKind.COPY_ORDER.forEach(transfer::copy);
+            var warnings = new ArrayList<>(transfer.warnings());
+            if (!transfer.isComplete()) {
+                warnings.addAll(new CheckRepository(cluster, source)
+                        .reassess(true, !catalog.runs(whose).isEmpty()));
+            }
+            warnings.addAll(new CheckRepository(cluster, opened).reassess());
+            warnings.addAll(record.ended(location, transfer.result(List.of())));
+            return transfer.result(warnings);
+        } catch (Problem problem) {
+            record.failed(location, problem);
+            throw problem;
+        } finally {
+            if (closesTarget) {
+                opened.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.jangada.operations.maintenance;
+
+import dev.jangada.backup.changes.ChangeLogCopy;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.operations.catalog.DataKind;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.check.AffectedSnapshot;
+import dev.jangada.repository.check.CheckFinding;
+import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
+import dev.jangada.repository.format.Snapshot;
+import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.store.VolumeBackup;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says which backups, changes and volumes the findings of a check affect. */
+final class Losses {
+    private Losses() {}
+
+    /** The damage in the outer repository. */
+    static KnownDamage outer(CheckReport report, RepositoryCatalog catalog) {
+        var losses = files(report, "");
+        for (AffectedSnapshot snapshot : report.affected()) {
+            // The file of a snapshot without a host is a loss itself.
+            if (!snapshot.time().equals(Instant.EPOCH) || !snapshot.host().isEmpty()) {
+                losses.add(Stream.of(DataKind.values())
+                        .flatMap(kind -> as(kind, snapshot, catalog).stream())
+                        .findFirst()
+                        .orElseGet(() -> other(snapshot, "")));
+            }
+        }
+        return new KnownDamage(report.damagedPacks(), losses);
+    }
+
+    private static Optional<KnownDamage.Loss> as(DataKind kind, AffectedSnapshot affected, RepositoryCatalog catalog) {
+        Id id = affected.id();
+        String cluster = affected.host();
+        Optional<Snapshot> snapshot = Optional.ofNullable(catalog.snapshots().get(id));
+        return switch (kind) {
+            case BACKUPS ->
+                snapshot.flatMap(found -> Backup.of(id, found)).map(_ -> LossKind.BACKUP.loss(id, cluster, id.brief()));
+            case CHANGE_LOG ->
+                snapshot.filter(ChangeLogCopy::isOfChangeLog).map(_ -> LossKind.CHANGES.loss(id, cluster, cluster));
+            case AUDIT_RECORDS ->
+                snapshot.flatMap(found -> EvidenceEntry.of(id, found))
+                        .map(_ -> LossKind.AUDIT_RECORD.loss(id, cluster, id.brief()));
+            case VOLUME_RUNS ->
+                snapshot.filter(found -> found.tags().contains(Repository.NESTED_RECORD_TAG))
+                        .map(_ -> LossKind.VOLUME_RUN.loss(id, cluster, id.brief()));
+            case VOLUME_BACKUPS -> Optional.empty();
+        };
+    }
+
+    /**
+     * The damage to volume data.
+     *
+     * @param report empty if there is no volume repository
+     */
+    static KnownDamage volumes(Optional<CheckReport> report, MissingVolumes missing, RepositoryCatalog catalog) {
+        Set<KnownDamage.Loss> losses =
+                report.map(found -> files(found, "volumes/")).orElseGet(HashSet::new);
+        var damaged = new HashSet<VolumeBackup>();
+        List<AffectedSnapshot> affected = report.map(CheckReport::affected).orElse(List.of());
+        Map<Id, VolumeBackup> volumes = affected.isEmpty()
+                ? Map.of()
+                : catalog.volumes(Optional.empty()).all().stream()
+                        .collect(Collectors.toMap(VolumeBackup::id, volume -> volume));
+        for (AffectedSnapshot snapshot : affected) {
+            VolumeBackup volume = volumes.get(snapshot.id());
+            if (volume == null) {
+                losses.add(other(snapshot, "volumes/"));
+            } else {
+                damaged.add(volume);
+                losses.add(LossKind.VOLUME_BACKUP.loss(
+                        volume.id(), volume.origin().cluster(), volume.name().toString()));
+            }
+        }
+        for (Backup backup : catalog.backups(Optional.empty())) {
+            if (missing.backups().contains(backup.id())) {
+                losses.add(LossKind.MISSING_VOLUMES.loss(
+                        backup.id(), backup.cluster(), backup.id().brief()));
+            }
+            if (!damaged.isEmpty()
+                    && catalog.point(backup).needs().volumes().stream().anyMatch(damaged::contains)) {
+                losses.add(LossKind.DAMAGED_VOLUMES.loss(
+                        backup.id(), backup.cluster(), backup.id().brief()));
+            }
+        }
+        return new KnownDamage(report.map(CheckReport::damagedPacks).orElse(Set.of()), losses);
+    }
+
+    private static KnownDamage.Loss other(AffectedSnapshot snapshot, String directory) {
+        String path = directory + FileKind.SNAPSHOT.directory() + "/" + snapshot.id();
+        return LossKind.OTHER.loss(path, "", path);
+    }
+
+    private static Set<KnownDamage.Loss> files(CheckReport report, String directory) {
+        var losses = new HashSet<KnownDamage.Loss>();
+        for (CheckFinding finding : report.findings()) {
+            if (finding instanceof CheckFinding.DamagedFile file) {
+                String path = file.path();
+                LossKind kind = path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : LossKind.OTHER;
+                losses.add(kind.loss(directory + path, "", directory + path));
+            }
+        }
+        return losses;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.jangada.operations.maintenance;
+
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.operations.Cluster;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.prune.PruneOptions;
+import dev.jangada.repository.prune.PrunePlan;
+import dev.jangada.repository.prune.PruneResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Frees the space that nothing needs, in the outer repository and in the one for volumes. Damaged packs go as soon as nothing is lost by
+ * that. The caller closes the repository.
+ */
+public final class PruneRepository {
+    /** Follows a prune, and decides whether its plans are carried out. */
+    public interface Listener {
+        /** Carries out every plan. */
+        Listener ALL = _ -> true;
+
+        /** Whether to carry out a plan. It may throw to end the prune. */
+        boolean confirm(PrunePlan plan);
+
+        /** Whether the repository must stay as it is, even if it is damaged. */
+        default boolean isDryRun() {
+            return false;
+        }
+
+        /** The volume repository is next. */
+        default void volumes(String location) {}
+
+        /** A plan was carried out. */
+        default void pruned(PruneResult result) {}
+    }
+
+    /** What was removed; empty for a repository that does not exist, or whose plan was rejected. */
+    public record Result(Optional<PruneResult> outer, Optional<PruneResult> volumes) {
+        public long freedBytes() {
+            return Stream.concat(outer.stream(), volumes.stream())
+                    .mapToLong(PruneResult::freedBytes)
+                    .sum();
+        }
+
+        /** The locks that could not be deleted. */
+        public List<Problem> warnings() {
+            return Stream.concat(outer.stream(), volumes.stream())
+                    .flatMap(result -> result.lockProblem().stream())
+                    .toList();
+        }
+    }
+
+    private final Cluster cluster;
+    private final Repository repository;
+
+    public PruneRepository(Cluster cluster, Repository repository) {
+        this.cluster = cluster;
+        this.repository = repository;
+    }
+
+    /**
+     * Prunes both repositories. If the outer one is damaged or its disk is full, the other is still pruned.
+     *
+     * @throws Problem if one of them cannot be pruned; damage is recorded first
+     */
+    public Result run(PruneOptions options, Listener listener) {
+        Optional<PruneResult> outer;
+        try {
+            outer = outer(options, listener);
+        } catch (Problem problem) {
+            if (problem.exitCode() == ExitCode.CORRUPT || BackendErrors.isDiskFull(problem)) {
+                try {
+                    var _ = volumes(options, listener);
+                } catch (Problem too) {
+                    problem.addSuppressed(too);
+                }
+            }
+            throw problem;
+        }
+        return new Result(outer, volumes(options, listener));
+    }
+
+    /** Prunes the repository with the backups, changes and records. */
+    public Optional<PruneResult> outer(PruneOptions options, Listener listener) {
+        if (listener.isDryRun()) {
+            return repository.prune(options, listener::confirm);
+        }
+        replaceDamagedAuditRecords();
+        try {
+            return prune(repository, options, listener);
+        } catch (Problem problem) {
+            if (problem.exitCode() != ExitCode.CORRUPT || !replaceDamagedAuditRecords()) {
+                throw problem;
+            }
+            return prune(repository, options, listener);
+        }
+    }
+
+    /** Prunes the volume repository, if there is one. */
+    public Optional<PruneResult> volumes(PruneOptions options, Listener listener) {
+        return repository.nested().flatMap(volumes -> {
+            listener.volumes(volumes.location());
+            return listener.isDryRun() ? volumes.prune(options, listener::confirm) : prune(volumes, options, listener);
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // There is one object for each of the two repositories.
+    private Optional<PruneResult> prune(Repository part, PruneOptions options, Listener listener) {
+        var check = new CheckRepository(cluster, repository);
+        Optional<PruneResult> result;
+        try {
+            result = part.prune(options, listener::confirm);
+        } catch (Problem problem) {
+            if (problem.exitCode() == ExitCode.CORRUPT) {
+                check.reassess(part == repository, part != repository).forEach(cluster.notices()::warn);
+            }
+            throw problem;
+        }
+        result.ifPresent(listener::pruned);
+        check.reassess().forEach(cluster.notices()::warn);
+        return result;
+    }
+
+    /**
+     * Nothing else heals an audit record, and it would keep prunes from running for more than a year. Its summary is in the snapshot
+     * document, which is intact.
+     *
+     * @return whether any was replaced
+     */
+    private boolean replaceDamagedAuditRecords() {
+        OpenDamage known = OpenDamage.read(repository).only(LossKind.AUDIT_RECORD::equals);
+        if (known.losses().isEmpty()
+                || repository.recent().checkDeletePermission().isPresent()) {
+            return false;
+        }
+        var store = new EvidenceStore(repository);
+        List<EvidenceEntry> all = store.list(Optional.empty());
+        // The user may have put the pack back since the last check.
+        new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
+        OpenDamage still = OpenDamage.read(repository);
+        List<EvidenceEntry> damaged = all.stream()
+                .filter(entry -> still.has(LossKind.AUDIT_RECORD, entry.id()))
+                .toList();
+        if (damaged.isEmpty()) {
+            return false;
+        }
+        damaged.forEach(store::addSummary);
+        repository.forget(damaged.stream().map(EvidenceEntry::id).toList()).ifPresent(cluster.notices()::warn);
+        cluster.notices().warn(UpkeepMessage.AUDIT_RECORDS_REPLACED, damaged.size());
+        return true;
+    }
+}
