@@ -95,7 +95,8 @@ enum BackupCommandMessage implements Message {
     EVIDENCE_FORGOTTEN,
     EXPORTED_SETTINGS,
     ETCD_UNCONFIGURED,
-    HEAD_DRILL;
+    HEAD_DRILL,
+    CREATED_WITHOUT_VOLUMES;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

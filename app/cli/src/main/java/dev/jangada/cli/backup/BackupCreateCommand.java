@@ -11,18 +11,17 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.ListItemConverter;
 import dev.jangada.cli.common.OutputOption;
-import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.cli.volumes.backup.VolumeRunView;
+import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.EtcdOverrides;
 import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.CreateBackup.Input;
 import dev.jangada.problem.ExitCode;
-import dev.jangada.volumes.store.VolumeRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +66,9 @@ final class BackupCreateCommand implements Callable<Integer> {
     @Option(names = "--new-cluster", descriptionKey = "backup.create.new-cluster")
     private boolean newCluster;
 
+    @Option(names = "--accept", paramLabel = "SUBJECT", descriptionKey = "backup.create.accept")
+    private List<String> accepted = new ArrayList<>();
+
     @Option(
             names = "--tag",
             split = ",",
@@ -86,55 +88,63 @@ final class BackupCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Cluster cluster = use.cluster(jangada).withEtcd(etcdOptions.overrides());
-        // Volumes need the API server and the hosts, so only an explicit option overrides --no-api and --no-hosts.
-        boolean withVolumes =
-                volumes != null ? volumes : cluster.settings().volumes().enabled() && !noApi && !noHosts;
-        var request = new CreateBackup.Request(inputs(), tags, newCluster, false);
+        var request = new CreateBackup.Request(inputs(), tags, newCluster, false)
+                .withVolumes(volumes())
+                .withAccepted(accepted);
+        boolean withVolumes = request.includesVolumes(cluster);
+        Terminal terminal = jangada.terminal();
+        ObjectNode json = Json.object();
         try (CreateBackup backup =
                 CreateBackup.plan(noHosts && !withVolumes ? cluster : hosts.applyTo(cluster), request)) {
-            CreatedBackup created;
-            try (Progress progress = Progress.start(jangada.terminal())) {
-                created = backup.run(new CreateProgressLine(jangada.terminal(), progress));
+            CreateBackup.Result result;
+            try (var view = new CreateView(terminal, created -> stored(backup, created, withVolumes, json))) {
+                result = backup.run(view);
             }
-            if (!output.isJson()) {
-                text(created, !noHosts && backup.isEtcdUnconfigured(), withVolumes);
-            } else if (!withVolumes) {
-                JsonOutput.print(jangada.terminal(), BackupJson.created(created));
+            String id = result.created().backup().id().brief();
+            result.volumes().ifPresent(run -> {
+                json.set("volumes", VolumeJson.of(run));
+                if (!output.isJson()) {
+                    VolumeRunView.print(terminal, run);
+                }
+                VolumeRunView.printFailure(terminal, run, id);
+            });
+            json.put("whole", result.isWhole()).put("volumesOmitted", result.areVolumesOmitted());
+            if (result.areVolumesOmitted()) {
+                terminal.note(BackupCommandMessage.CREATED_WITHOUT_VOLUMES, id);
             }
-            printProblems(created);
-            boolean areVolumesComplete = !withVolumes || backUpVolumes(backup, created);
-            if (!areVolumesComplete || !created.backup().complete()) {
+            if (!result.isWhole()) {
                 return ExitCode.INCOMPLETE.code();
             }
-            if (!output.isJson() && !jangada.terminal().isQuiet()) {
-                String id = created.backup().id().brief();
-                jangada.terminal()
-                        .say(
-                                BackupCommandMessage.CREATED_NEXT,
-                                use.followUp(jangada, "jangada", "backup", "verify", id));
+            if (!output.isJson() && !terminal.isQuiet()) {
+                terminal.say(
+                        BackupCommandMessage.CREATED_NEXT, use.followUp(jangada, "jangada", "backup", "verify", id));
             }
             return ExitCode.DONE.code();
-        }
-    }
-
-    /** Returns whether every volume was backed up. The JSON document is printed even after an interrupt, because the backup is stored. */
-    private boolean backUpVolumes(CreateBackup backup, CreatedBackup created) throws IOException {
-        Terminal terminal = jangada.terminal();
-        ObjectNode json = BackupJson.created(created);
-        json.putObject("volumes").put("complete", false);
-        try {
-            VolumeRun run = VolumeRunView.showProgress(terminal, listener -> backup.backUpVolumes(created, listener));
-            json.set("volumes", VolumeJson.of(run));
-            if (!output.isJson()) {
-                VolumeRunView.print(terminal, run);
-            }
-            VolumeRunView.printFailure(terminal, run, created.backup().id().brief());
-            return run.isComplete();
         } finally {
-            if (output.isJson()) {
+            // Even after an interrupt, because the backup is stored.
+            if (output.isJson() && !json.isEmpty()) {
                 JsonOutput.print(terminal, json);
             }
         }
+    }
+
+    private void stored(CreateBackup backup, CreatedBackup created, boolean withVolumes, ObjectNode json) {
+        if (output.isJson()) {
+            json.setAll(BackupJson.created(created));
+            if (withVolumes) {
+                json.putObject("volumes").put("complete", false);
+            }
+        } else {
+            text(created, !noHosts && backup.isEtcdUnconfigured(), withVolumes);
+        }
+        printProblems(created);
+    }
+
+    private CreateBackup.Volumes volumes() {
+        if (volumes == null) {
+            return CreateBackup.Volumes.AS_CONFIGURED;
+        }
+        return volumes ? CreateBackup.Volumes.INCLUDED : CreateBackup.Volumes.OMITTED;
     }
 
     private Set<Input> inputs() {

@@ -1,10 +1,9 @@
 package dev.jangada.cli.cluster;
 
-import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.verify.VerifyOptions;
-import dev.jangada.cli.backup.CreateProgressLine;
+import dev.jangada.cli.backup.CreateView;
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.Progress;
@@ -22,6 +21,7 @@ import dev.jangada.kubespray.run.ClusterRun;
 import dev.jangada.kubespray.run.Endpoints;
 import dev.jangada.kubespray.run.RunPlan;
 import dev.jangada.kubespray.run.RunReport;
+import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.change.ChangeCluster;
 import dev.jangada.operations.change.ChangeListener;
 import dev.jangada.operations.change.HealthReport;
@@ -70,9 +70,9 @@ final class ChangeView implements ChangeListener, AutoCloseable {
     }
 
     @Override
-    public ProgressView<CreateProgress> creatingBackup() {
-        Progress progress = Progress.start(terminal);
-        return new ProgressView<>(new CreateProgressLine(terminal, progress), progress::close);
+    public ProgressView<CreateBackup.Listener> creatingBackup() {
+        var view = new CreateView(terminal, _ -> {});
+        return new ProgressView<>(view, view::close);
     }
 
     @Override

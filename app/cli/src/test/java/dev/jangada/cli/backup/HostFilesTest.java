@@ -13,6 +13,7 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.Layout;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -260,19 +261,22 @@ final class HostFilesTest {
 
     /** The backup is needed most when hosts are failing. */
     @Test
-    void aHostThatIsDownIsAWarning() throws IOException {
+    void aHostThatIsDownMakesTheBackupPartial() throws IOException {
         BackupFixture fixture = BackupFixture.onDirectory(folder, cluster);
         fixture.init();
         SystemdHost node3 = hosts.host("node3");
         node3.cutPower();
         try {
-            JsonNode created = BackupFixture.json(fixture.must(
+            var result = fixture.run(
                     "backup",
                     "create",
                     "-o",
                     "json",
                     "--inventory",
-                    hosts.inventory().toString()));
+                    hosts.inventory().toString());
+            assertThat(result.code()).isEqualTo(ExitCode.INCOMPLETE.code());
+            JsonNode created = BackupFixture.json(result.out());
+            assertThat(created.path("whole").asBoolean(true)).isFalse();
             assertThat(created.path("complete").asBoolean()).isTrue();
             assertThat(created.path("warnings").toString()).contains("The files of host node3 are not in the backup");
             JsonNode manifest = BackupFixture.json(fixture.must("backup", "show", "latest", "-o", "json"))

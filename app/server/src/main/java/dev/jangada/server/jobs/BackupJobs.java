@@ -157,16 +157,27 @@ public final class BackupJobs {
         // Not the repository that the pages keep open: its index may list data that was pruned since.
         try (CreateBackup backup =
                 CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), CreateBackup.Request.DEFAULT)) {
-            CreatedBackup created = backup.run(job);
+            var volumes = new VolumeJob();
+            CreateBackup.Result result = backup.run(new CreateBackup.Listener() {
+                @Override
+                public CreateProgress backupStarts() {
+                    return job;
+                }
+
+                @Override
+                public void backupStored(CreatedBackup created, boolean doVolumesFollow) {
+                    data.changed();
+                    job.volumes = doVolumesFollow ? volumes : null;
+                    job.result = created;
+                }
+
+                @Override
+                public VolumeListener volumesStart() {
+                    return volumes;
+                }
+            });
             data.changed();
-            VolumeJob volumes = data.cluster().settings().volumes().enabled() ? new VolumeJob() : null;
-            job.volumes = volumes;
-            job.result = created;
-            if (volumes != null) {
-                VolumeRun run = backup.backUpVolumes(created, volumes);
-                data.changed();
-                volumes.result = run;
-            }
+            volumes.result = result.volumes().orElse(null);
         }
     }
 }

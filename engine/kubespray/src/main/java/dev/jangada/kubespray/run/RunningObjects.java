@@ -55,6 +55,15 @@ public record RunningObjects(Map<String, Integer> counts, List<String> namespace
         return Optional.of(uid.strip()).filter(text -> !text.isEmpty());
     }
 
+    /**
+     * The list of PersistentVolumes, as JSON.
+     *
+     * @throws dev.jangada.problem.Problem as {@link #read}
+     */
+    public static String persistentVolumes(ConnectedHost host) {
+        return kubectl(host, GET + "persistentvolumes --output=json");
+    }
+
     private static String kubectl(ConnectedHost host, String command) {
         return host.asRoot().output(Command.of("sh", "-c", KubectlScript.before(command)));
     }

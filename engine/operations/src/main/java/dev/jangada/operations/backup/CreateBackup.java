@@ -5,6 +5,7 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Workers;
@@ -12,7 +13,9 @@ import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeListener;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +45,14 @@ public final class CreateBackup implements AutoCloseable {
         WORKERS
     }
 
+    /** Whether the data in volumes is backed up, after everything else is stored. */
+    public enum Volumes {
+        /** If the settings enable that. */
+        AS_CONFIGURED,
+        INCLUDED,
+        OMITTED
+    }
+
     /**
      * What to back up.
      *
@@ -48,20 +60,88 @@ public final class CreateBackup implements AutoCloseable {
      * @param tags the user's tags
      * @param isNewCluster confirms that the cluster was reinstalled on purpose, so that its backups replace earlier ones of the same name
      * @param isScheduled whether the backup counts as a regular one even if the caller passes other namespaces than the settings
+     * @param accepted the subjects of the holds that the user accepts
      */
-    public record Request(Set<Input> inputs, List<String> tags, boolean isNewCluster, boolean isScheduled) {
+    public record Request(
+            Set<Input> inputs,
+            List<String> tags,
+            boolean isNewCluster,
+            boolean isScheduled,
+            Volumes volumes,
+            List<String> accepted) {
 
         /** Everything that the settings select. */
         public static final Request DEFAULT =
                 new Request(Set.of(Input.API, Input.ETCD, Input.HOSTS), List.of(), false, false);
 
-        /** The backup of a scheduled run. */
-        public static final Request SCHEDULED = new Request(DEFAULT.inputs(), List.of(), false, true);
+        /** The backup of a scheduled run, which reads the volumes later, with their own lock and time limit. */
+        public static final Request SCHEDULED =
+                new Request(DEFAULT.inputs(), List.of(), false, true).withVolumes(Volumes.OMITTED);
+
+        /** With the volumes that the settings select, and without accepting a hold. */
+        public Request(Set<Input> inputs, List<String> tags, boolean isNewCluster, boolean isScheduled) {
+            this(inputs, tags, isNewCluster, isScheduled, Volumes.AS_CONFIGURED, List.of());
+        }
+
+        public Request withVolumes(Volumes other) {
+            return new Request(inputs, tags, isNewCluster, isScheduled, other, accepted);
+        }
+
+        public Request withAccepted(List<String> subjects) {
+            return new Request(inputs, tags, isNewCluster, isScheduled, volumes, List.copyOf(subjects));
+        }
+
+        /** Whether volumes are backed up. They need the API server and the hosts, so the settings count only if those are read. */
+        public boolean includesVolumes(Cluster cluster) {
+            return switch (volumes) {
+                case AS_CONFIGURED -> cluster.settings().volumes().enabled() && reads(Input.API) && reads(Input.HOSTS);
+                case INCLUDED -> true;
+                case OMITTED -> false;
+            };
+        }
 
         boolean reads(Input input) {
             return inputs.contains(input);
         }
     }
+
+    /** Follows a backup. The methods are in the order of their calls. */
+    public interface Listener {
+        /** etcd, the objects and the host files are about to be read. */
+        CreateProgress backupStarts();
+
+        /** They are stored, and stay so whatever happens to the volumes. */
+        default void backupStored(CreatedBackup created, boolean doVolumesFollow) {}
+
+        /** The volumes are about to be read. */
+        default VolumeListener volumesStart() {
+            return _ -> {};
+        }
+    }
+
+    /**
+     * A stored backup.
+     *
+     * @param volumes what happened to each volume; empty if none were to be read
+     * @param areVolumesOmitted whether the settings enable volumes, and the request has left them out
+     */
+    public record Result(CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted) {
+        /** Whether everything that was asked for is stored: all objects, and every configured host, etcd and volume. */
+        public boolean isWhole() {
+            return created.backup().complete()
+                    && created.manifest().warnings().stream()
+                            .noneMatch(warning -> MISSING_PARTS.contains(warning.code()))
+                    && volumes.map(VolumeRun::isComplete).orElse(true);
+        }
+    }
+
+    private static final Set<String> MISSING_PARTS = Stream.<Message>of(
+                    BackupOperationMessage.WITHOUT_ETCD,
+                    BackupOperationMessage.WITHOUT_HOSTS,
+                    BackupMessage.HOST_NOT_READ,
+                    BackupMessage.HOST_PARTLY_READ)
+            .map(Message::code)
+            .collect(Collectors.toSet());
 
     private final Cluster cluster;
     private final Request request;
@@ -177,11 +257,40 @@ public final class CreateBackup implements AutoCloseable {
     }
 
     /**
-     * Stores the backup under the cluster's name or, if it has none, under the name of the kubeconfig context.
+     * Stores the backup under the cluster's name or, if it has none, under the name of the kubeconfig context. Then backs up the volumes,
+     * whose failures are part of the result.
      *
      * @throws Problem if there is no name, the repository cannot be opened, or the backup cannot be stored
      */
-    public CreatedBackup run(CreateProgress listener) {
+    public Result run(Listener listener) {
+        boolean withVolumes = request.includesVolumes(cluster);
+        CreatedBackup created = store(listener.backupStarts());
+        listener.backupStored(created, withVolumes);
+        Optional<VolumeRun> volumes = withVolumes
+                ? Optional.of(new BackupVolumes(cluster)
+                        .run(
+                                repository.get(),
+                                created.backup(),
+                                hosts.flatMap(BackupHosts::connector),
+                                listener.volumesStart()))
+                : Optional.empty();
+        // A scheduled run reports when it ends.
+        if (!request.isScheduled()) {
+            StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());
+        }
+        return new Result(
+                created, volumes, !withVolumes && cluster.settings().volumes().enabled());
+    }
+
+    /** Runs as {@link #run(Listener)} does, for a request that omits the volumes. */
+    public CreatedBackup run(CreateProgress progress) {
+        if (request.includesVolumes(cluster)) {
+            throw new IllegalStateException("the result of the volume backups would be lost");
+        }
+        return run(() -> progress).created();
+    }
+
+    private CreatedBackup store(CreateProgress listener) {
         String name = cluster.name()
                 .or(() -> api.flatMap(live -> live.provenance().context()))
                 .orElseGet(cluster.backups()::requireClusterName);
@@ -204,12 +313,6 @@ public final class CreateBackup implements AutoCloseable {
                 listener);
         return ProveChanges.after(
                 Backups.create(repository, backup, request.isNewCluster()), cluster, repository.get());
-    }
-
-    /** Backs up the volumes for the result of {@link #run}. Failures are part of the result. */
-    public VolumeRun backUpVolumes(CreatedBackup created, VolumeListener listener) {
-        return new BackupVolumes(cluster)
-                .run(repository.get(), created.backup(), hosts.flatMap(BackupHosts::connector), listener);
     }
 
     private EtcdSnapshotRequest snapshotRequest(EtcdClient client) {

@@ -23,6 +23,7 @@ import dev.jangada.kubespray.run.RunningObjects;
 import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.HostFinder;
+import dev.jangada.operations.access.Notices;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -168,8 +169,16 @@ public final class ChangeCluster implements AutoCloseable {
             // The lock is needed because an install that has just begun has created the same files.
             return ChangeResult.of(false, target.withLock(Action.RESET, () -> sweep.remove(true, listener)));
         }
-        if (canLoseData()) {
-            backup = request.backups().map(backups -> FreshBackup.require(backups, target, listener));
+        Notices notices = inventory().cluster().notices();
+        Optional<NodeData> nodeData = nodeData();
+        boolean losesVolumes = nodeData.filter(NodeData::mayBeLost).isPresent()
+                && request.backups()
+                        .filter(cluster -> cluster.settings().volumes().enabled())
+                        .isPresent();
+        if (nodeData.isPresent() && request.backups().isPresent() && (canLoseData() || losesVolumes)) {
+            backup = Optional.of(FreshBackup.require(request.backups().get(), target, nodeData.get(), listener));
+        } else {
+            nodeData.ifPresent(data -> data.withoutBackup().forEach(notices::warn));
         }
         listener.confirm();
         Toolchain toolchain = inventory().toolchain();
@@ -187,6 +196,17 @@ public final class ChangeCluster implements AutoCloseable {
             case INTERRUPTED -> new ChangeResult(false, ExitCode.INTERRUPTED);
             case FAILED, RUNNING, LOST -> new ChangeResult(false, ExitCode.FAILED);
         };
+    }
+
+    /** The volume data on the hosts that are changed; empty if the change only adds. A host that is lost has no data left to lose. */
+    private Optional<NodeData> nodeData() {
+        if (!canLoseData() && request.action() != Action.REMOVE_NODE) {
+            return Optional.empty();
+        }
+        List<String> nodes = Stream.of(HostRole.values())
+                .flatMap(role -> installed().among(plan.hosts(), role).stream())
+                .toList();
+        return Optional.of(NodeData.read(target, nodes, request.isRemoval()));
     }
 
     private boolean canLoseData() {

@@ -1,12 +1,12 @@
 package dev.jangada.operations.change;
 
-import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.kubespray.leftover.Leftover;
 import dev.jangada.kubespray.playbook.PlaybookListener;
 import dev.jangada.kubespray.run.ClusterRun;
 import dev.jangada.kubespray.run.RunReport;
+import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.problem.LocalizedMessage;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public interface ChangeListener {
     boolean offerBackup(Optional<Backup> newest);
 
     /** The backup that was offered is about to be created. */
-    ProgressView<CreateProgress> creatingBackup();
+    ProgressView<CreateBackup.Listener> creatingBackup();
 
     /** The new backup is about to be verified. */
     ProgressView<VerifyOptions.Progress> verifyingBackup();

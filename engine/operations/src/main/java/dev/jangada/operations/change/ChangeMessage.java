@@ -16,5 +16,11 @@ public enum ChangeMessage implements Message {
     NO_FRESH_BACKUP,
     /** Arguments: the backup, the cluster. */
     BACKUP_OF_OTHER,
-    LOOKING
+    LOOKING,
+    VOLUMES_NOT_JSON,
+    NODE_DATA_UNKNOWN,
+    NODE_DATA_UNKNOWN_REFUSED,
+    NODE_DATA_NOT_BACKED_UP,
+    NODE_DATA_AT_RISK,
+    VOLUMES_NOT_IN_BACKUP
 }

@@ -10,9 +10,13 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeRun;
+import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.store.VolumeStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,15 +28,19 @@ final class FreshBackup {
 
     /**
      * Looks for a recent and complete backup whose newest verification succeeded, and offers to create one if there is none. A backup of
-     * another cluster does not count: the settings or the kubeconfig can describe another one than the inventory.
+     * another cluster does not count: the settings or the kubeconfig can describe another one than the inventory. If volumes are
+     * enabled, neither does one without them, or whose volumes failed. Warns about the volume data that the backup lacks.
      *
      * @param cluster the cluster with its repository
-     * @throws Problem if there is no such backup and the user declines; the message names the commands that create one
+     * @throws Problem if there is no such backup and the user declines; the message names the commands that create one. Also if
+     *     volumes are enabled, and the change destroys data that the backup lacks
      */
-    static Backup require(Cluster cluster, TargetCluster target, ChangeListener listener) {
+    static Backup require(Cluster cluster, TargetCluster target, NodeData data, ChangeListener listener) {
         Optional<String> uid = uid(target);
         Duration maxAge = cluster.settings().kubespray().backupMaxAge();
         Optional<Backup> newest;
+        Optional<VolumeRun> volumes;
+        boolean withVolumes = cluster.settings().volumes().enabled();
         try (Repository repository = cluster.repository().open()) {
             var backups = new Backups(repository);
             Optional<String> name = cluster.backups().clusterIn(backups);
@@ -40,11 +48,16 @@ final class FreshBackup {
             var evidence = new EvidenceIndex(new EvidenceStore(repository).list(name), backups.time(all));
             newest = name.flatMap(known -> evidence.lastVerified(all, known))
                     .filter(backup -> isOf(uid, backups, backup));
+            volumes = newest.filter(_ -> withVolumes)
+                    .flatMap(backup -> intactVolumes(repository, backup))
+                    .filter(data::isUpToDate);
         } catch (Problem noRepository) {
             throw new Problem(noRepository, ExitCode.REFUSED, ChangeMessage.NO_REPOSITORY, noRepository);
         }
         if (newest.isPresent()
-                && newest.get().time().isAfter(cluster.clock().instant().minus(maxAge))) {
+                && newest.get().time().isAfter(cluster.clock().instant().minus(maxAge))
+                && (!withVolumes || volumes.isPresent())) {
+            requireVolumes(cluster, data, volumes);
             listener.backupReady(newest.get(), false);
             return newest.get();
         }
@@ -55,8 +68,9 @@ final class FreshBackup {
                     cluster.hints().command("jangada", "backup", "create"),
                     cluster.hints().command("jangada", "backup", "verify", Backups.LATEST));
         }
-        Backup created =
+        CreateBackup.Result result =
                 create(cluster.withHosts(target.inventory().cluster().hosts().overrides()), listener);
+        Backup created = result.created().backup();
         verify(cluster, created, listener);
         try (Repository repository = cluster.repository().open()) {
             if (!isOf(uid, new Backups(repository), created)) {
@@ -67,17 +81,38 @@ final class FreshBackup {
                         target.name());
             }
         }
+        requireVolumes(cluster, data, result.volumes());
         listener.backupReady(created, true);
         return created;
     }
 
-    private static Backup create(Cluster cluster, ChangeListener listener) {
-        CreatedBackup created;
+    /** The run of volume backups that belongs to a backup; empty if it has none, or some of its data is missing. */
+    static Optional<VolumeRun> intactVolumes(Repository repository, Backup backup) {
+        RepositoryCatalog catalog = RepositoryCatalog.of(repository);
+        return VolumeRuns.of(catalog.runs(Optional.of(backup.cluster())), backup)
+                .filter(run ->
+                        run.isComplete() && catalog.point(backup).missing().isEmpty())
+                .map(new VolumeStore(repository).runs()::read);
+    }
+
+    private static void requireVolumes(Cluster cluster, NodeData data, Optional<VolumeRun> volumes) {
+        volumes.map(run -> data.require(run, cluster.hints().command("jangada", "volumes", "plan")))
+                .orElseGet(data::withoutBackup)
+                .forEach(cluster.notices()::warn);
+    }
+
+    private static CreateBackup.Result create(Cluster cluster, ChangeListener listener) {
+        CreateBackup.Result result;
         try (CreateBackup backup = CreateBackup.plan(cluster, CreateBackup.Request.DEFAULT);
                 var view = listener.creatingBackup()) {
             var _ = cluster.backups().requireClusterName();
-            created = backup.run(view.listener());
+            result = backup.run(view.listener());
         }
+        CreatedBackup created = result.created();
+        created.manifest().warnings().forEach(cluster.notices()::warn);
+        result.volumes()
+                .flatMap(VolumeRun::failure)
+                .ifPresent(why -> cluster.notices().warn(new Problem(null, ExitCode.DONE, why.localized())));
         if (!created.backup().complete()) {
             created.manifest().gaps().forEach(gap -> cluster.notices().warn(gap.problem()));
             throw new Problem(
@@ -85,7 +120,7 @@ final class FreshBackup {
                     BackupOperationMessage.CREATED_INCOMPLETE,
                     created.backup().id().brief());
         }
-        return created.backup();
+        return result;
     }
 
     private static void verify(Cluster cluster, Backup backup, ChangeListener listener) {

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Shows the progress of a volume backup run in the last line of the terminal, and then its result. */
@@ -34,17 +33,11 @@ public final class VolumeRunView implements VolumeListener {
     private int volumes;
     private int finished;
 
-    private VolumeRunView(Terminal terminal, Progress progress) {
+    /** Shows the progress until the caller closes {@code progress}. */
+    public VolumeRunView(Terminal terminal, Progress progress) {
         this.terminal = terminal;
         this.progress = progress;
         this.line = progress.flow(terminal.text(VolumeTextMessage.PROGRESS_PLANNING));
-    }
-
-    /** Runs the backups and shows their progress. */
-    public static VolumeRun showProgress(Terminal terminal, Function<VolumeListener, VolumeRun> run) {
-        try (Progress progress = Progress.start(terminal)) {
-            return run.apply(new VolumeRunView(terminal, progress));
-        }
     }
 
     @Override
