@@ -1,8 +1,6 @@
 package dev.jangada.operations.backup;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.schedule.RunLock;
-import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.filetree.BandwidthLimit;
@@ -14,7 +12,6 @@ import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
@@ -35,15 +32,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /** Backs up the data in a cluster's PVCs, after a backup of etcd and the objects is stored. */
 public final class BackupVolumes {
-    /** The locks that this process holds. A second attempt to take one would release it, because POSIX locks belong to the process. */
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private final Cluster cluster;
     private final VolumeSettings settings;
@@ -83,7 +75,8 @@ public final class BackupVolumes {
         var store = new VolumeStore(repository);
         VolumeRun run;
         try {
-            run = locked(
+            run = VolumeLock.with(
+                    cluster,
                     backup.cluster(),
                     () -> connected(ssh, (api, nodes) -> {
                         var request = new VolumeBackupRun.Request(
@@ -118,28 +111,6 @@ public final class BackupVolumes {
                     run.gaps(),
                     run.notCovered(),
                     run.failure().or(() -> Optional.of(Remark.of(problem))));
-        }
-    }
-
-    private <T> T locked(String name, Supplier<T> work) {
-        Path file = directory(cluster.stateFolder().resolve("volume-locks")).resolve(UnitFiles.name(name) + ".lock");
-        if (!LOCKED.add(file)) {
-            throw new Problem(ExitCode.REFUSED, BackupOperationMessage.VOLUMES_BUSY, file);
-        }
-        try (var _ = take(file)) {
-            return work.get();
-        } finally {
-            LOCKED.remove(file);
-        }
-    }
-
-    private static RunLock take(Path file) {
-        try {
-            return RunLock.take(file);
-        } catch (Problem problem) {
-            throw problem.exitCode() == ExitCode.REFUSED
-                    ? new Problem(problem, ExitCode.REFUSED, BackupOperationMessage.VOLUMES_BUSY, file)
-                    : problem;
         }
     }
 

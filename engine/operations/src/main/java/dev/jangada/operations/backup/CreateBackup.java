@@ -294,6 +294,7 @@ public final class CreateBackup implements AutoCloseable {
         String name = cluster.name()
                 .or(() -> api.flatMap(live -> live.provenance().context()))
                 .orElseGet(cluster.backups()::requireClusterName);
+        new PendingHooks(cluster, name).finish(cluster.notices()::warn);
         var selection = new BackupSelection(
                 cluster.settings().selection(), cluster.api().overrides().namespaces());
         var backup = new BackupRequest(

@@ -5,6 +5,7 @@ import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.kubespray.run.RunningObjects;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupOperationMessage;
@@ -86,12 +87,13 @@ final class FreshBackup {
         return created;
     }
 
-    /** The run of volume backups that belongs to a backup; empty if it has none, or some of its data is missing. */
+    /** The run of volume backups that belongs to a backup; empty if it has none, or some of its data is missing or known to be damaged. */
     static Optional<VolumeRun> intactVolumes(Repository repository, Backup backup) {
         RepositoryCatalog catalog = RepositoryCatalog.of(repository);
         return VolumeRuns.of(catalog.runs(Optional.of(backup.cluster())), backup)
                 .filter(run ->
                         run.isComplete() && catalog.point(backup).missing().isEmpty())
+                .filter(_ -> !OpenDamage.read(repository).affectsVolumesOf(backup))
                 .map(new VolumeStore(repository).runs()::read);
     }
 
@@ -127,9 +129,14 @@ final class FreshBackup {
         VerifyBackup.Result result;
         try (VerifyBackup verify = VerifyBackup.plan(cluster, _ -> backup);
                 var view = listener.verifyingBackup()) {
-            result = verify.run(true, cluster.clock(), view.listener());
+            result = verify.run(VerifyBackup.Request.ALL, new VerifyBackup.Listener() {
+                @Override
+                public void read(long bytes) {
+                    view.listener().read(bytes);
+                }
+            });
         }
-        result.warning().ifPresent(cluster.notices()::warn);
+        result.warnings().forEach(cluster.notices()::warn);
         if (!result.verification().valid()) {
             throw new Problem(
                     ExitCode.CORRUPT,
@@ -138,6 +145,9 @@ final class FreshBackup {
                     result.verification().findings().size(),
                     cluster.hints().command("jangada", "repository", "check", "--read-data"));
         }
+        result.volumes().damage().ifPresent(damage -> {
+            throw damage;
+        });
     }
 
     /** The UID of the namespace {@code kube-system}; empty if the control plane does not answer. */
