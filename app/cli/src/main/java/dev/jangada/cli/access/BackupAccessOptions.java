@@ -5,6 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellHints;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.repository.Repository;
 import java.util.stream.Stream;
@@ -35,6 +36,11 @@ public final class BackupAccessOptions {
 
     public Repository open(Jangada jangada) {
         return access.open(jangada);
+    }
+
+    /** Reads an open repository for the cluster that these options name. */
+    public BrowseRepository browse(Jangada jangada, Repository repository) {
+        return new BrowseRepository(cluster(jangada), repository);
     }
 
     /** The options that name the repository. */

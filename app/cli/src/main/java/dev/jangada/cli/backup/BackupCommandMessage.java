@@ -96,7 +96,9 @@ enum BackupCommandMessage implements Message {
     EXPORTED_SETTINGS,
     ETCD_UNCONFIGURED,
     HEAD_DRILL,
-    CREATED_WITHOUT_VOLUMES;
+    CREATED_WITHOUT_VOLUMES;,
+    COPY_DAMAGED,
+    IS_PARTIAL;,
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

@@ -14,6 +14,7 @@ import dev.jangada.kube.dump.DumpOptions;
 import dev.jangada.kube.dump.DumpResult;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.backup.StoredEtcdData;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -74,9 +75,9 @@ final class BackupExportCommand implements Callable<Integer> {
             return moment(name);
         }
         try (Repository repository = use.open(jangada)) {
-            var backups = new Backups(repository);
-            Backup backup = use.find(jangada, backups, name.id());
-            var export = new Export(repository, backup);
+            BrowseRepository backups = use.browse(jangada, repository);
+            Backup backup = backups.find(name.id(), false);
+            Export export = backups.export(backup);
             if (etcd != null) {
                 long size = export.etcd(etcd);
                 jangada.warnIfOpenToOthers(etcd);
@@ -97,7 +98,7 @@ final class BackupExportCommand implements Callable<Integer> {
                         settings,
                         manifest.hostFiles().hosts().size());
             } else if (dump != null) {
-                return dump(backups.open(backup), backup.sourceName(), dump);
+                return dump(backups.objects(backup), backup.sourceName(), dump);
             }
         }
         return ExitCode.DONE.code();
@@ -112,7 +113,7 @@ final class BackupExportCommand implements Callable<Integer> {
             throw new Problem(ExitCode.USAGE, BackupCommandMessage.EXPORT_MOMENT_FORM, name);
         }
         try (Repository repository = use.open(jangada);
-                StoredEtcdData data = StoredEtcdData.find(use.cluster(jangada), new Backups(repository), name)) {
+                StoredEtcdData data = use.browse(jangada, repository).etcdData(name)) {
             if (data.revision() < data.snapshot().revision()) {
                 throw new Problem(
                         ExitCode.USAGE,

@@ -1,11 +1,9 @@
 package dev.jangada.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceIndex;
-import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.cli.access.BackupAccessOptions;
@@ -18,21 +16,20 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.browse.Flaw;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.format.Id;
-import dev.jangada.repository.format.Snapshot;
-import dev.jangada.volumes.store.VolumeRuns;
 import java.io.IOException;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,35 +61,30 @@ final class BackupListCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Terminal terminal = jangada.terminal();
         try (Repository repository = use.open(jangada)) {
-            var backups = new Backups(repository);
-            Optional<String> whose = allClusters
-                    ? Optional.empty()
-                    : use.cluster(jangada).backups().clusterIn(backups);
-            List<Backup> found = backups.all((id, damaged) -> terminal.warn(damaged)).stream()
-                    .filter(backup -> whose.isEmpty() || backup.cluster().equals(whose.get()))
-                    .toList();
-            Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
-            var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, whose), backups.time(found));
-            List<VolumeRuns.Entry> runs = VolumeRuns.list(snapshots, whose);
+            BrowseRepository backups = use.browse(jangada, repository);
+            Optional<String> whose = allClusters ? Optional.empty() : backups.clusterName();
+            BackupListing listing = backups.list(whose);
+            listing.damaged().forEach(terminal::warn);
             if (output.isJson()) {
-                json(backups, found, evidence, runs);
-            } else if (found.isEmpty()) {
-                printNone(jangada, use, backups, whose);
+                json(backups, listing);
+            } else if (listing.backups().isEmpty()) {
+                printNone(jangada, use, repository.location(), whose, listing.clusters());
             } else {
-                text(backups, found, evidence, runs);
+                text(backups, listing);
             }
         }
         return 0;
     }
 
-    private void text(Backups backups, List<Backup> found, EvidenceIndex evidence, List<VolumeRuns.Entry> runs) {
+    private void text(BrowseRepository backups, BackupListing listing) {
+        List<Backup> found = listing.backups();
         Terminal terminal = jangada.terminal();
         // Most repositories have no partial backups, and need no column for them.
         boolean some = found.stream().anyMatch(backup -> backup.holds() != Backup.Holds.ALL);
-        DrillHistory drills = DrillHistory.of(evidence);
+        DrillHistory drills = DrillHistory.of(listing.evidence());
         boolean hasDrills = !drills.drills().isEmpty();
         var table = new TextTable(
-                8 + (hasDrills ? 1 : 0) + (allClusters ? 1 : 0) + (some ? 1 : 0) + (runs.isEmpty() ? 0 : 1));
+                8 + (hasDrills ? 1 : 0) + (allClusters ? 1 : 0) + (some ? 1 : 0) + (listing.hasVolumeRuns() ? 1 : 0));
         // The age follows from the time.
         table.omitIfTooWide(2);
         var head = new ArrayList<String>();
@@ -114,7 +106,7 @@ final class BackupListCommand implements Callable<Integer> {
             add(head, terminal, BackupCommandMessage.HEAD_DRILL);
         }
         add(head, terminal, BackupCommandMessage.HEAD_RESTORED, BackupCommandMessage.HEAD_ETCD);
-        if (!runs.isEmpty()) {
+        if (listing.hasVolumeRuns()) {
             head.add(terminal.text(VolumeDataMessage.HEAD_VOLUMES));
         }
         add(head, terminal, BackupCommandMessage.HEAD_TAGS);
@@ -127,7 +119,7 @@ final class BackupListCommand implements Callable<Integer> {
                     BackupCommandMessage.HEAD_REVISION);
         }
         table.row(head);
-        found.forEach(backup -> table.row(row(backups, backup, evidence, drills, some, runs)));
+        found.forEach(backup -> table.row(row(backups, listing, backup, drills, some)));
         terminal.print(table);
     }
 
@@ -138,12 +130,8 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     private List<String> row(
-            Backups backups,
-            Backup backup,
-            EvidenceIndex evidence,
-            DrillHistory drills,
-            boolean some,
-            List<VolumeRuns.Entry> runs) {
+            BrowseRepository backups, BackupListing listing, Backup backup, DrillHistory drills, boolean some) {
+        EvidenceIndex evidence = listing.evidence();
         Terminal terminal = jangada.terminal();
         var row = new ArrayList<>(List.of(
                 backup.id().brief(),
@@ -152,7 +140,7 @@ final class BackupListCommand implements Callable<Integer> {
         if (allClusters) {
             row.add(backup.cluster());
         }
-        row.add(yes(backup.complete()));
+        row.add(completeness(terminal, backup, listing.condition(backup)));
         if (some) {
             row.add(terminal.text(BackupCommandMessage.of(backup.holds())));
         }
@@ -166,8 +154,8 @@ final class BackupListCommand implements Callable<Integer> {
                 .map(entry -> EvidenceFormat.verdict(terminal, entry))
                 .orElse("-"));
         row.add(yes(backup.withEtcd()));
-        if (!runs.isEmpty()) {
-            row.add(VolumeRuns.of(runs, backup)
+        if (listing.hasVolumeRuns()) {
+            row.add(listing.volumeTotals(backup)
                     .map(run -> run.isComplete()
                             ? Long.toString(run.volumes())
                             : terminal.text(VolumeDataMessage.RUN_INCOMPLETE, run.volumes()))
@@ -191,24 +179,38 @@ final class BackupListCommand implements Callable<Integer> {
         return row;
     }
 
+    /** A complete backup can be {@code latest}, but it is only partial if it lacks a configured part or volumes. */
+    static String completeness(Terminal terminal, Backup backup, BackupCondition condition) {
+        if (condition.flaws().isEmpty()) {
+            return terminal.text(BackupCommandMessage.YES);
+        }
+        return terminal.text(backup.complete() ? BackupCommandMessage.IS_PARTIAL : BackupCommandMessage.NO);
+    }
+
+    /** Adds the codes of what a backup lacks. */
+    static void addFlaws(ObjectNode json, BackupCondition condition) {
+        condition.flaws().stream().map(Flaw::code).forEach(json.putArray("flaws")::add);
+    }
+
     private String yes(boolean is) {
         return jangada.terminal().text(is ? BackupCommandMessage.YES : BackupCommandMessage.NO);
     }
 
-    private void json(Backups backups, List<Backup> found, EvidenceIndex evidence, List<VolumeRuns.Entry> runs)
-            throws IOException {
+    private void json(BrowseRepository backups, BackupListing listing) throws IOException {
+        EvidenceIndex evidence = listing.evidence();
         ObjectNode json = BackupJson.document();
         var list = json.putArray("backups");
         DrillHistory drills = DrillHistory.of(evidence);
-        for (Backup backup : found) {
+        for (Backup backup : listing.backups()) {
             ObjectNode each = BackupJson.of(backup);
+            addFlaws(each, listing.condition(backup));
             evidence.verification(backup).ifPresent(entry -> each.put("verified", entry.good()));
             evidence.restore(backup)
                     .ifPresent(entry -> each.put("restored", entry.verdict().word()));
             drills.decidingFor(backup)
                     .ifPresent(entry ->
                             each.put("drill", DrillRecord.Verdict.of(entry).code()));
-            VolumeRuns.of(runs, backup).ifPresent(run -> each.set("volumes", VolumeDataJson.of(run)));
+            listing.volumeTotals(backup).ifPresent(run -> each.set("volumes", VolumeDataJson.of(run)));
             if (wide) {
                 wide(backups, backup, each);
             }
@@ -218,7 +220,7 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     /** Adds the numbers of the manifest. If it is damaged, the user is warned, and the other backups are still listed. */
-    private void wide(Backups backups, Backup backup, ObjectNode each) {
+    private void wide(BrowseRepository backups, Backup backup, ObjectNode each) {
         try {
             BackupManifest manifest = backups.manifest(backup);
             each.put("objects", manifest.objects()).put("bytes", manifest.bytes());
@@ -230,13 +232,9 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     /** Says that a cluster has no backups, and which clusters have some, because the name may be mistyped. */
-    static void printNone(Jangada jangada, BackupAccessOptions use, Backups backups, Optional<String> whose) {
-        String others = backups.list(Optional.empty()).stream()
-                .map(Backup::cluster)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
-        String where = backups.repository().location();
+    static void printNone(
+            Jangada jangada, BackupAccessOptions use, String where, Optional<String> whose, List<String> clusters) {
+        String others = String.join(", ", clusters);
         String next = use.followUp(jangada, "jangada", "backup", "create");
         if (whose.isEmpty() || others.isEmpty()) {
             jangada.terminal().note(BackupCommandMessage.NO_BACKUPS, where, next);

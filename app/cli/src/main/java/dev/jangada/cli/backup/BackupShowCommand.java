@@ -3,8 +3,6 @@ package dev.jangada.cli.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.evidence.EvidenceIndex;
-import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.Backup;
@@ -25,12 +23,13 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.cli.volumes.backup.VolumeRunView;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.source.SelectionArguments;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeRun;
-import dev.jangada.volumes.store.VolumeRuns;
-import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.text.NumberFormat;
 import java.util.List;
@@ -71,23 +70,23 @@ final class BackupShowCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Terminal terminal = jangada.terminal();
         try (Repository repository = use.open(jangada)) {
-            var backups = new Backups(repository);
-            Backup backup = use.find(jangada, backups, id, allClusters);
+            BrowseRepository backups = use.browse(jangada, repository);
+            Backup backup = backups.find(id, allClusters);
             BackupManifest manifest = backups.manifest(backup);
-            List<EvidenceEntry> evidence = new EvidenceIndex(
-                            new EvidenceStore(repository).list(Optional.of(backup.cluster())),
-                            backups.time(List.of(backup)))
-                    .about(backup);
-            Optional<VolumeRun> volumes = volumes(repository, backup);
+            BackupListing listing = backups.list(Optional.of(backup.cluster()));
+            List<EvidenceEntry> evidence = listing.evidence().about(backup);
+            BackupCondition condition = listing.inspect(backup);
+            Optional<VolumeRun> volumes = volumes(listing, backup);
             if (output.isJson()) {
                 ObjectNode json = BackupJson.document();
                 json.setAll(BackupJson.of(backup));
+                BackupListCommand.addFlaws(json, condition);
                 json.set("manifest", Json.mapper().readTree(BackupManifestJson.manifest(manifest)));
                 evidence.stream().map(EvidenceFormat::json).forEach(json.putArray("evidence")::add);
                 volumes.ifPresent(run -> json.set("volumes", VolumeJson.of(run)));
                 JsonOutput.print(terminal, json);
             } else {
-                printFacts(terminal, backup, manifest, volumes);
+                printFacts(terminal, backup, condition, manifest, volumes);
                 printEvidence(terminal, evidence);
                 volumes.ifPresent(run -> {
                     VolumeRunView.print(terminal, run);
@@ -105,10 +104,9 @@ final class BackupShowCommand implements Callable<Integer> {
     }
 
     /** A damaged record of the volumes must not hide the rest. */
-    private Optional<VolumeRun> volumes(Repository repository, Backup backup) {
-        VolumeRuns runs = new VolumeStore(repository).runs();
+    private Optional<VolumeRun> volumes(BackupListing listing, Backup backup) {
         try {
-            return runs.of(backup).map(runs::read);
+            return listing.volumeRun(backup);
         } catch (Problem damaged) {
             jangada.terminal().warn(damaged);
             return Optional.empty();
@@ -116,7 +114,11 @@ final class BackupShowCommand implements Callable<Integer> {
     }
 
     private static void printFacts(
-            Terminal terminal, Backup backup, BackupManifest manifest, Optional<VolumeRun> volumes) {
+            Terminal terminal,
+            Backup backup,
+            BackupCondition condition,
+            BackupManifest manifest,
+            Optional<VolumeRun> volumes) {
         var facts = new KeyValueList(terminal);
         facts.add(BackupCommandMessage.FACT_ID, backup.id().toString());
         facts.add(BackupCommandMessage.FACT_CLUSTER, manifest.cluster());
@@ -125,7 +127,10 @@ final class BackupShowCommand implements Callable<Integer> {
         facts.add(BackupCommandMessage.FACT_TIME, TimeFormat.text(backup.time()));
         facts.add(
                 BackupCommandMessage.FACT_COMPLETE,
-                terminal.text(backup.complete() ? BackupCommandMessage.YES : BackupCommandMessage.NO));
+                BackupListCommand.completeness(terminal, backup, condition)
+                        + (backup.complete() && !condition.flaws().isEmpty()
+                                ? ": " + condition.flawsIn(terminal.locale())
+                                : ""));
         addSelection(facts, manifest);
         if (!backup.tags().isEmpty()) {
             facts.add(BackupCommandMessage.FACT_TAGS, String.join(", ", backup.tags()));

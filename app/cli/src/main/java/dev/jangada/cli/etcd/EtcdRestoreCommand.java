@@ -1,6 +1,5 @@
 package dev.jangada.cli.etcd;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.etcd.EtcdFileData;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
@@ -163,10 +162,8 @@ final class EtcdRestoreCommand implements Callable<Integer> {
             throw new Problem(ExitCode.USAGE, EtcdCommandMessage.OPTIONS_EXCLUDE, "--rev", text);
         }
         try (Repository repository = backups.open(jangada);
-                StoredEtcdData data = StoredEtcdData.find(
-                        backups.cluster(jangada),
-                        new Backups(repository),
-                        revision == null ? stored : stored.atRevision(revision))) {
+                StoredEtcdData data = backups.browse(jangada, repository)
+                        .etcdData(revision == null ? stored : stored.atRevision(revision))) {
             if (isOneOfSeveralRuns
                     && stored.at()
                             .filter(at -> !(at instanceof PointInTime.Revision))

@@ -2,30 +2,24 @@ package dev.jangada.cli.evidence;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.evidence.MonthReport;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.ClusterNameOption;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.access.BackupFinder;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.format.Id;
-import dev.jangada.repository.format.Snapshot;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.YearMonth;
 import java.time.ZoneId;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -77,30 +71,20 @@ public final class EvidenceCommand implements Callable<Integer> {
         if (drill != null && month != null) {
             throw new Problem(ExitCode.USAGE, EvidenceCommandMessage.DRILL_OR_MONTH);
         }
-        String name;
-        Map<Id, Snapshot> snapshots;
+        MonthReport report;
         try (Repository repository = access.open(jangada)) {
-            BackupFinder finder = cluster.applyTo(jangada.globals().cluster()).backups();
-            name = finder.clusterIn(new Backups(repository)).orElseGet(finder::requireClusterName);
+            var stored = new BrowseRepository(cluster.applyTo(jangada.globals().cluster()), repository);
+            String name = stored.clusterName().orElseGet(stored.cluster().backups()::requireClusterName);
             if (drill != null) {
-                printDrill(new EvidenceStore(repository), name, drill);
+                printDrill(stored, name, drill);
                 return 0;
             }
-            snapshots = repository
-                    .snapshots()
-                    .all((id, damaged) -> jangada.terminal().warn(damaged));
+            BackupListing listing = stored.list(Optional.of(name));
+            listing.damaged().forEach(jangada.terminal()::warn);
+            report = listing.month(
+                    name, wanted, jangada.globals().settings().schedule().maxAge(), clock);
         }
-        List<Backup> backups = snapshots.entrySet().stream()
-                .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
-                .toList();
-        MonthReport report = MonthReport.of(
-                name,
-                wanted,
-                clock.getZone(),
-                backups,
-                EvidenceStore.list(snapshots, Optional.of(name)),
-                Optional.of(jangada.globals().settings().schedule().maxAge()),
-                clock.instant());
+
         switch (output) {
             case text -> new EvidenceReportText(jangada.terminal(), report, false).print();
             case markdown -> new EvidenceReportText(jangada.terminal(), report, true).print();
@@ -109,7 +93,7 @@ public final class EvidenceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void printDrill(EvidenceStore store, String name, String id) throws IOException {
+    private void printDrill(BrowseRepository store, String name, String id) throws IOException {
         EvidenceEntry entry = store.findDrill(name, id)
                 .orElseThrow(() -> new Problem(
                         ExitCode.USAGE,
@@ -117,7 +101,7 @@ public final class EvidenceCommand implements Callable<Integer> {
                         id,
                         name,
                         access.followUp(jangada, "jangada", "backup", "evidence")));
-        DrillRecord report = store.readDrill(entry);
+        DrillRecord report = store.report(entry);
         if (output == Format.json) {
             JsonOutput.print(jangada.terminal(), DrillJson.of(report, Optional.of(entry)));
         } else {

@@ -1,6 +1,5 @@
 package dev.jangada.cli.hosts;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.HostAccessOptions;
@@ -12,6 +11,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.hosts.restore.LocalCopy;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.hosts.HostFilesBackup;
 import dev.jangada.operations.hosts.RestoreHostFiles;
 import dev.jangada.operations.source.SourceName;
@@ -86,8 +86,8 @@ final class HostsRestoreCommand implements Callable<Integer> {
         }
         Cluster cluster = access.applyTo(use.cluster(jangada));
         try (Repository repository = cluster.repository().open()) {
-            var saved = new HostFilesBackup(
-                    cluster, repository, cluster.backups().find(new Backups(repository), id, false));
+            var saved =
+                    new HostFilesBackup(cluster, repository, new BrowseRepository(cluster, repository).find(id, false));
             if (name == null) {
                 Path directory = Objects.requireNonNull(to);
                 HostFilesBackup.InventoryCopy copy = saved.copyInventory(directory);

@@ -2,7 +2,6 @@ package dev.jangada.cli.incident;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.incident.IncidentMessage;
@@ -14,6 +13,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.incident.Incidents;
 import dev.jangada.operations.source.PointInTime;
 import dev.jangada.problem.ExitCode;
@@ -59,9 +59,9 @@ public final class IncidentsCommand implements Callable<Integer> {
         Cluster cluster = use.cluster(jangada);
         var incidents = new Incidents(cluster);
         try (Repository repository = use.open(jangada)) {
-            ChangeLog log = cluster.backups()
-                    .clusterIn(new Backups(repository))
-                    .map(name -> ChangeLog.open(repository, name))
+            var stored = new BrowseRepository(cluster, repository);
+            ChangeLog log = stored.clusterName()
+                    .map(stored::changes)
                     .filter(found ->
                             found.live().isPresent() || !found.warnings().isEmpty())
                     .orElseThrow(() -> new Problem(

@@ -1,13 +1,12 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.evidence.EvidenceIndex;
-import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BackupState;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.Repository;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +15,8 @@ import java.util.Optional;
 /**
  * Everything about a backup apart from its objects.
  *
- * @param state how good it is
+ * @param listing all backups of the cluster
+ * @param condition how good it is
  * @param manifest what it holds; empty if that cannot be read
  * @param unreadable why the manifest cannot be read
  * @param evidence what was done with it, the oldest first
@@ -24,7 +24,8 @@ import java.util.Optional;
  */
 public record BackupDetails(
         Backup backup,
-        BackupState state,
+        BackupListing listing,
+        BackupCondition condition,
         Optional<BackupManifest> manifest,
         Optional<Problem> unreadable,
         List<EvidenceEntry> evidence,
@@ -32,6 +33,10 @@ public record BackupDetails(
 
     public BackupDetails {
         evidence = List.copyOf(evidence);
+    }
+
+    public BackupState state() {
+        return condition.state();
     }
 
     /** The size of the objects and the snapshot of etcd; 0 if the manifest cannot be read. */
@@ -42,40 +47,49 @@ public record BackupDetails(
     /**
      * Reads a backup of a cluster; those of others are not shown.
      *
-     * @param cluster the name of the cluster
      * @param id its ID, or the beginning of it
      * @return empty if there is no such backup
      * @throws Problem if the repository cannot be read
      */
-    public static Optional<BackupDetails> find(Repository repository, String cluster, String id) {
-        var backups = new Backups(repository);
-        List<Backup> all = backups.list(Optional.of(cluster));
-        List<Backup> found = all.stream()
+    public static Optional<BackupDetails> find(ClusterData data, String id) {
+        BackupListing listing = data.listing();
+        return backup(listing, id).map(backup -> of(data, listing, backup));
+    }
+
+    /** The only backup whose ID begins with a text. */
+    public static Optional<Backup> backup(BackupListing listing, String id) {
+        List<Backup> found = listing.backups().stream()
                 .filter(backup -> !id.isEmpty() && backup.id().toString().startsWith(id))
                 .toList();
-        if (found.size() != 1) {
-            return Optional.empty();
-        }
-        Backup backup = found.getFirst();
-        var evidence = new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(cluster)), backups.time(all));
-        BackupState state = BackupState.of(backup, evidence.verification(backup));
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    private static BackupDetails of(ClusterData data, BackupListing listing, Backup backup) {
+        BackupCondition condition = listing.inspect(backup);
         Optional<BackupManifest> manifest = Optional.empty();
         Optional<Problem> unreadable = Optional.empty();
         try {
-            manifest = Optional.of(backups.manifest(backup));
+            manifest = Optional.of(data.browse().manifest(backup));
         } catch (Problem problem) {
             unreadable = Optional.of(problem);
         }
-        Optional<Backup> nearest = state.compareTo(BackupState.PARTIAL) < 0 && unreadable.isEmpty()
+
+        Optional<Backup> nearest = condition.state().isSound() && unreadable.isEmpty()
                 ? Optional.empty()
-                : all.stream()
-                        .filter(other -> BackupState.of(other, evidence.verification(other))
-                                                .compareTo(BackupState.PARTIAL)
-                                        < 0
-                                && other.holds() != Backup.Holds.PART
-                                && !other.equals(backup))
-                        .min(Comparator.comparing(other ->
-                                Duration.between(other.time(), backup.time()).abs()));
-        return Optional.of(new BackupDetails(backup, state, manifest, unreadable, evidence.about(backup), nearest));
+                : listing.backups().stream()
+                        .filter(other -> other.holds() != Backup.Holds.PART && !other.equals(backup))
+                        .sorted(Comparator.comparing(other ->
+                                Duration.between(other.time(), backup.time()).abs()))
+                        .filter(other -> listing.condition(other).state().isSound()
+                                && listing.inspect(other).state().isSound())
+                        .findFirst();
+        return new BackupDetails(
+                backup,
+                listing,
+                condition,
+                manifest,
+                unreadable,
+                listing.evidence().about(backup),
+                nearest);
     }
 }

@@ -1,17 +1,13 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
-import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
-import dev.jangada.backup.format.TrustedTime;
-import dev.jangada.repository.Repository;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,27 +33,25 @@ public record BackupList(
     }
 
     /** Reads the list. */
-    static BackupList of(Repository repository, String cluster, BackupSizes sizes) {
-        var backups = new Backups(repository);
-        List<Object> damaged = Collections.synchronizedList(new ArrayList<>());
-        List<Backup> found = backups.list(Optional.of(cluster), (id, why) -> damaged.add(id));
-        TrustedTime time = backups.time(found);
-        var index = new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(cluster)), time);
-        BackupSizes.Known known = sizes.of(backups, found.reversed());
+    static BackupList of(BrowseRepository stored, String cluster, BackupSizes sizes) {
+        BackupListing listing = stored.list(Optional.of(cluster));
+        List<Backup> found = listing.backups();
+        EvidenceIndex index = listing.evidence();
+        BackupSizes.Known known = sizes.of(stored, found.reversed());
         List<ListedBackup> listed = found.reversed().stream()
                 .map(backup -> new ListedBackup(
                         backup,
-                        BackupState.of(backup, index.verification(backup)),
+                        listing.condition(backup),
                         index.restore(backup),
                         known.bytes(backup),
-                        time.isMisdated(backup.id(), backup.time())))
+                        listing.time().isMisdated(backup.id(), backup.time())))
                 .toList();
         return new BackupList(
-                repository.location(),
+                stored.repository().location(),
                 listed,
                 index.entries(),
-                damaged.size(),
-                backups.clusterHistory(found).change());
+                listing.damaged().size(),
+                listing.clusterChange());
     }
 
     /** The newest backup, complete or not; one with a wrong date does not count. */

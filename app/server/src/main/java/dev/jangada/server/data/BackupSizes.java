@@ -1,9 +1,9 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.concurrent.Workers;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.util.List;
@@ -38,7 +38,7 @@ final class BackupSizes {
      *
      * @param newestFirst all backups
      */
-    Known of(Backups backups, List<Backup> newestFirst) {
+    Known of(BrowseRepository backups, List<Backup> newestFirst) {
         List<Backup> wanted = newestFirst.subList(0, Math.min(MOST, newestFirst.size()));
         Workers.forEach(
                 wanted.stream().filter(backup -> !read.containsKey(backup.id())).toList(),
@@ -50,7 +50,7 @@ final class BackupSizes {
     }
 
     /** A manifest that cannot be read hides no backup; the page of the backup says why. The next list tries it again. */
-    private void read(Backups backups, Backup backup) {
+    private void read(BrowseRepository backups, Backup backup) {
         try {
             read.put(backup.id(), bytes(backups.manifest(backup)));
         } catch (Problem unreadable) {

@@ -1,6 +1,5 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.StatusRequest;
@@ -9,6 +8,9 @@ import dev.jangada.hosts.procedure.ProcedureProgress;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.operations.incident.Incidents;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.operations.source.PointInTime;
@@ -63,6 +65,7 @@ public final class ClusterData implements AutoCloseable {
     private final String name;
     private final CachedValue<ClusterStatus> status;
     private final CachedValue<BackupList> backups;
+    private final CachedValue<VolumeInventory> volumes;
     private final CachedValue<Long> repositoryBytes;
     private final RecordedChanges changes;
     private final CachedValue<Optional<ProcedureProgress<ProcedurePlan>>> recovery;
@@ -87,11 +90,12 @@ public final class ClusterData implements AutoCloseable {
         this.name = name;
         var sizes = new BackupSizes();
         this.status = new CachedValue<>(clock, threads, this::check);
-        this.backups = new CachedValue<>(clock, threads, partly -> BackupList.of(repository.get(), name, sizes));
+        this.backups = new CachedValue<>(clock, threads, partly -> BackupList.of(browse(), name, sizes));
+        this.volumes = new CachedValue<>(clock, threads, _ -> readVolumes());
         this.repositoryBytes =
                 new CachedValue<>(clock, threads, partly -> repository.get().packBytes());
-        this.changes = new RecordedChanges(
-                new Incidents(served.cluster()), () -> ChangeLog.open(repository.get(), name), clock, threads);
+        this.changes =
+                new RecordedChanges(new Incidents(served.cluster()), () -> browse().changes(name), clock, threads);
         var recoveries = new ProcedureFinder(served.unattended());
         this.recovery = new CachedValue<>(clock, threads, partly -> recoveries.find());
     }
@@ -197,6 +201,20 @@ public final class ClusterData implements AutoCloseable {
     /** The repository, to read something from it. */
     public OpenRepository repository() {
         return repository;
+    }
+
+    /**
+     * Reads the repository.
+     *
+     * @throws Problem if it cannot be opened
+     */
+    public BrowseRepository browse() {
+        return new BrowseRepository(served.silent(), repository.get());
+    }
+
+    /** Lists the backups of the cluster now. */
+    public BackupListing listing() {
+        return browse().list(Optional.of(name));
     }
 
     /** Opens the cluster and its backups as sources of objects. */
@@ -323,6 +341,7 @@ public final class ClusterData implements AutoCloseable {
     public void changed() {
         status.expire();
         backups.expire();
+        volumes.expire();
     }
 
     /** The address of the API server, once it has answered. */
@@ -335,6 +354,15 @@ public final class ClusterData implements AutoCloseable {
 
     public CachedValue<BackupList> backups() {
         return backups;
+    }
+
+    /** The PVCs of the cluster and their backups. */
+    public CachedValue<VolumeInventory> volumes() {
+        return volumes;
+    }
+
+    private VolumeInventory readVolumes() {
+        return VolumeInventory.read(listing(), name, this::openCluster, recently(VolumeInventory.maxAge(settings())));
     }
 
     /** The changes that a recorder has stored in the repository. */

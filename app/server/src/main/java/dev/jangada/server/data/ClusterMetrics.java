@@ -1,6 +1,5 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
@@ -19,6 +18,7 @@ import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusMetrics;
 import dev.jangada.backup.status.VolumeMetrics;
+import dev.jangada.operations.browse.BackupState;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;
@@ -168,7 +168,7 @@ public final class ClusterMetrics {
         Known known = newest;
         if (known == null || !known.backup().equals(backup.id())) {
             try {
-                known = new Known(backup.id(), new Backups(data.repository().get()).manifest(backup));
+                known = new Known(backup.id(), data.browse().manifest(backup));
                 newest = known;
             } catch (Problem unreadable) {
                 return Optional.empty();

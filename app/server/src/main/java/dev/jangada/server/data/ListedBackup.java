@@ -2,16 +2,27 @@ package dev.jangada.server.data;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupState;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
  * A backup in the list of all.
  *
- * @param state how good it is
+ * @param condition how good it is
  * @param restore the newest restore from it
  * @param bytes the size of its objects and its snapshot of etcd; empty if its manifest cannot be read, or was not
  * @param isMisdated whether it was made with a clock that was ahead
  */
 public record ListedBackup(
-        Backup backup, BackupState state, Optional<EvidenceEntry> restore, OptionalLong bytes, boolean isMisdated) {}
+        Backup backup,
+        BackupCondition condition,
+        Optional<EvidenceEntry> restore,
+        OptionalLong bytes,
+        boolean isMisdated) {
+
+    public BackupState state() {
+        return condition.state();
+    }
+}

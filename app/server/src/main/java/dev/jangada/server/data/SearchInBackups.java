@@ -1,11 +1,11 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.kube.model.Gap;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ObjectSearch.Found;
@@ -67,7 +67,7 @@ public record SearchInBackups(ClusterData data) {
         boolean isKindKnown = false;
         boolean hasMore = false;
         try (Cluster cluster = Cluster.open(data)) {
-            var backups = new Backups(data.repository().get());
+            BrowseRepository backups = data.browse();
             for (Backup backup : newestFirst) {
                 if (hasMore) {
                     break;
@@ -107,7 +107,7 @@ public record SearchInBackups(ClusterData data) {
     }
 
     /** The hash of all objects of each kind. */
-    private static Map<GroupKind, String> contents(Backups backups, Backup backup) {
+    private static Map<GroupKind, String> contents(BrowseRepository backups, Backup backup) {
         var contents = new HashMap<GroupKind, String>();
         try {
             for (BackedUpKind kind : backups.manifest(backup).kinds()) {

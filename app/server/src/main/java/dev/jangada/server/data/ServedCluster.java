@@ -1,9 +1,9 @@
 package dev.jangada.server.data;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public record ServedCluster(Cluster cluster, boolean allowsChanges, Duration tim
             try {
                 return cluster.api().contextName();
             } catch (Problem noContext) {
-                return open.flatMap(repository -> cluster.backups().clusterIn(new Backups(repository)))
+                return open.flatMap(repository -> new BrowseRepository(cluster, repository).clusterName())
                         .orElseThrow(() -> noContext);
             }
         });

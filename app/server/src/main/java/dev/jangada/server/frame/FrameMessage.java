@@ -61,5 +61,9 @@ enum FrameMessage implements Message {
     PAGE_ROLE_MISSING,
     CAN_MONITOR,
     ALL_CLUSTERS,
-    DETAILS_HIDDEN
+    DETAILS_HIDDEN,
+    VOLUMES,
+    DRILLS,
+    DONE,
+    TO_DO
 }

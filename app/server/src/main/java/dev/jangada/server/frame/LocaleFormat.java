@@ -3,7 +3,9 @@ package dev.jangada.server.frame;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
+import dev.jangada.operations.source.CommandHints;
 import dev.jangada.problem.ByteSize;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.html.Html;
@@ -18,6 +20,7 @@ import java.time.format.TextStyle;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param locale the language
  * @param zone the time zone of all times in the page
  * @param now the time at which the page is made
+ * @param commands completes the commands in messages
  */
-public record LocaleFormat(Locale locale, ZoneId zone, Instant now) {
+public record LocaleFormat(Locale locale, ZoneId zone, Instant now, UnaryOperator<String> commands) {
 
     /** Portuguese, as in Brazil. */
     public static final Locale PORTUGUESE = Locale.of("pt", "BR");
@@ -35,6 +39,16 @@ public record LocaleFormat(Locale locale, ZoneId zone, Instant now) {
     private static final int MIN_UNITS = 2;
     private static final int MAX_FRACTIONAL_SECONDS = 10;
     private static final int SECONDS_PER_MINUTE = 60;
+
+    /** A format that leaves commands as they are. */
+    public LocaleFormat(Locale locale, ZoneId zone, Instant now) {
+        this(locale, zone, now, UnaryOperator.identity());
+    }
+
+    /** This format for the pages of a cluster, whose commands must select it. */
+    public LocaleFormat forCluster(CommandHints hints) {
+        return new LocaleFormat(locale, zone, now, new CommandOptions(hints));
+    }
 
     /** The language for what a browser or a link names: Brazilian Portuguese for any Portuguese, else English. */
     public static Locale language(String wanted) {
@@ -64,7 +78,11 @@ public record LocaleFormat(Locale locale, ZoneId zone, Instant now) {
     }
 
     public String text(Message message, @Nullable Object... arguments) {
-        return message.in(locale, arguments);
+        return text(LocalizedMessage.of(message, arguments));
+    }
+
+    public String text(LocalizedMessage message) {
+        return commands.apply(message.in(locale));
     }
 
     /** A message at the beginning of a line, with a capital letter. */
@@ -76,7 +94,7 @@ public record LocaleFormat(Locale locale, ZoneId zone, Instant now) {
 
     /** The sentence of a problem. */
     public String text(Problem problem) {
-        return problem.in(locale);
+        return commands.apply(problem.in(locale));
     }
 
     /** A whole number. */

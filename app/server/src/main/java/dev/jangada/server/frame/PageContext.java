@@ -1,5 +1,6 @@
 package dev.jangada.server.frame;
 
+import dev.jangada.operations.source.CommandHints;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.http.Request;
 import dev.jangada.server.login.Role;
@@ -25,6 +26,11 @@ public record PageContext(
     /** Whether the person may do something that needs a role. Pages ask this before they show a button, and again before they do it. */
     public boolean may(Role needed) {
         return role.includes(needed) && (allowsChanges || Role.VIEW.includes(needed));
+    }
+
+    /** This request for the pages of a cluster, whose commands must select it. */
+    public PageContext forCluster(CommandHints hints) {
+        return new PageContext(request, format.forCluster(hints), user, role, allowsChanges, formKey);
     }
 
     /** The address of this page, in another language if one is given. */

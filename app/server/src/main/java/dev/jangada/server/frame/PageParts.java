@@ -1,7 +1,13 @@
 package dev.jangada.server.frame;
 
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
+import static dev.jangada.server.html.Attribute.attrIf;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.each;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.kube.model.Gap;
 import dev.jangada.problem.Message;
@@ -62,6 +68,17 @@ public final class PageParts {
 
     public static <T> Html bullets(Collection<T> items, Function<? super T, ?> content) {
         return tag("ul.bullets", each(items, item -> tag("li", content.apply(item))));
+    }
+
+    /** An item of an {@code ol.todo} that is done or still to do. */
+    public static Html checklistItem(boolean isDone, Object... content) {
+        return tag(
+                "li",
+                tag(
+                        "span",
+                        (isDone ? Mark.OK : Mark.WAIT).icon(),
+                        tag("span.unseen", isDone ? FrameMessage.DONE : FrameMessage.TO_DO)),
+                tag("div", content));
     }
 
     /** A name and its value, for {@link #facts}. */

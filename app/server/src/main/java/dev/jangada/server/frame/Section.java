@@ -9,6 +9,8 @@ public enum Section {
     /** Whether all is well, and what to do. */
     OVERVIEW("", FrameMessage.OVERVIEW),
     BACKUPS("backups", FrameMessage.BACKUPS),
+    /** The PVCs, and the backups of their data. */
+    VOLUMES("volumes", FrameMessage.VOLUMES),
     /** The recorded changes, and the mass deletions among them. */
     CHANGES("changes", FrameMessage.CHANGES),
     /** Objects of the cluster and of its backups. */
@@ -17,11 +19,13 @@ public enum Section {
     COMPARE("compare", FrameMessage.COMPARE),
     /** Objects brought back from a backup. */
     RESTORE("restore", FrameMessage.RESTORE),
+    /** The tests that start a control plane from a backup. */
+    DRILLS("drills", FrameMessage.DRILLS),
     /** The hosts, and what was done with them. */
     HOSTS("hosts", FrameMessage.HOSTS);
 
     /** The path below the backups that has the reports of drills. */
-    public static final String DRILLS = "drills";
+    public static final String DRILL_REPORTS = "drills";
 
     private final String path;
     private final FrameMessage label;
@@ -47,7 +51,7 @@ public enum Section {
 
     /** The report of a drill. */
     public static Address drill(EvidenceEntry drill) {
-        return Address.of(BACKUPS.path, DRILLS, drill.id().brief());
+        return Address.of(BACKUPS.path, DRILL_REPORTS, drill.id().brief());
     }
 
     /** The page that compares two sources. */

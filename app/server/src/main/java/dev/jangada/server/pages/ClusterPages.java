@@ -81,7 +81,10 @@ final class ClusterPages implements Site {
     @Override
     public void handle(Request request, Response response, Session session) throws IOException {
         PageContext context = writer.context(
-                request, session, session.account().grants().roleIn(name).orElseThrow());
+                        request,
+                        session,
+                        session.account().grants().roleIn(name).orElseThrow())
+                .forCluster(data.cluster().hints());
         Role needed = ClusterRoutes.lowestRole(request);
         FormAnswer answer;
         if (!context.role().includes(needed)) {

@@ -13,6 +13,7 @@ import dev.jangada.server.jobs.Verifications;
 import dev.jangada.server.login.AuditLog;
 import dev.jangada.server.login.Role;
 import dev.jangada.server.pages.backups.BackupPages;
+import dev.jangada.server.pages.backups.DrillsPage;
 import dev.jangada.server.pages.changes.ChangesPage;
 import dev.jangada.server.pages.hosts.HostPages;
 import dev.jangada.server.pages.objects.ComparePage;
@@ -21,6 +22,7 @@ import dev.jangada.server.pages.objects.ObjectPage;
 import dev.jangada.server.pages.objects.ObjectsPage;
 import dev.jangada.server.pages.overview.OverviewPage;
 import dev.jangada.server.pages.restore.RestorePages;
+import dev.jangada.server.pages.volumes.VolumesPage;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,7 +36,7 @@ final class ClusterRoutes {
      * is closed to that role until it is listed here.
      */
     private static final Pattern WITHOUT_CONTENTS =
-            Pattern.compile("|backups|backups/[0-9a-f]+|changes|objects|hosts|hosts/recovery");
+            Pattern.compile("|backups|backups/[0-9a-f]+|volumes|drills|changes|objects|hosts|hosts/recovery");
 
     /**
      * The handlers of all paths with the same first segment.
@@ -66,6 +68,8 @@ final class ClusterRoutes {
         this.all = List.of(
                 Route.of("", Section.OVERVIEW, new OverviewPage(data)),
                 Route.of("backups", Section.BACKUPS, backups).withPagesBelow().withForms(backups),
+                Route.of("volumes", Section.VOLUMES, new VolumesPage(data)),
+                Route.of("drills", Section.DRILLS, new DrillsPage(data)),
                 Route.of("changes", Section.CHANGES, new ChangesPage(data)),
                 Route.of("objects", Section.OBJECTS, new ObjectsPage(data)),
                 Route.of("object", Section.OBJECTS, object)

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupState;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.server.data.Night.State;
@@ -49,7 +51,12 @@ class NightTest {
                 "ana",
                 Stream.concat(Stream.of(Backup.TAG), Stream.of(tags)).toList(),
                 "test");
-        return new ListedBackup(new Backup(id, snapshot), state, Optional.empty(), OptionalLong.of(1), false);
+        return new ListedBackup(
+                new Backup(id, snapshot),
+                new BackupCondition(state, List.of()),
+                Optional.empty(),
+                OptionalLong.of(1),
+                false);
     }
 
     private static EvidenceEntry verified(LocalDate day) {

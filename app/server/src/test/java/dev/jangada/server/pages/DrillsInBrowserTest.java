@@ -46,6 +46,13 @@ class DrillsInBrowserTest {
             tab.open(links.getLast());
             tab.await("A backup failed its drill");
             Looks.inBothLanguages(tab, server.address() + "/?", "overview-with-failed-drill");
+            tab.click("Drills");
+            tab.await("Turn on drills");
+            assertThat(tab.heading()).contains("failed the drill");
+            assertThat(tab.text())
+                    .as("a drill needs an etcd snapshot and a host")
+                    .doesNotContain("jangada backup drill");
+            Looks.inBothLanguages(tab, server.address() + "/drills?", "drills");
             tab.click("Open the report");
             tab.await("Starting etcd");
             assertThat(tab.heading()).contains("failed the drill");

@@ -150,6 +150,21 @@ class VolumesInBrowserTest {
             tab.open(links.getLast());
             tab.await("Overview");
             Looks.inBothLanguages(tab, server.address() + backup + "?", "backup-with-volumes");
+            assertThat(tab.heading()).startsWith("Partial backup");
+            assertThat(tab.text()).contains("volumes failed").doesNotContain("is complete", "separately.");
+            tab.click("Backups");
+            tab.await(": volumes failed");
+            tab.click("Volumes");
+            tab.await("1 of 3 volumes has a current backup");
+            assertThat(tab.text()).contains("wiki/pages", SampleCluster.MARKUP, "Excluded.", "volumes: true");
+            Looks.inBothLanguages(tab, server.address() + "/volumes?", "volumes");
+            tab.click("shop/uploads");
+            tab.await(
+                    "jangada volumes restore uploads -n shop --from backup:" + backup.substring("/backups/".length()));
+            Looks.inBothLanguages(tab, server.address() + "/volumes?name=shop%2Fuploads", "volume");
+
+            tab.open(server.address() + backup);
+            tab.awaitFinished();
             assertThat(tab.text())
                     .contains("live, with hooks", "wiki/pages: " + SampleCluster.MARKUP, "1 PVC was skipped")
                     .doesNotContain("databases, uploads");
@@ -231,7 +246,7 @@ class VolumesInBrowserTest {
         try (PageServer server = PageServer.start(access, sample.served(), (name, link) -> {});
                 var eva = new BrowserSession(server.address())) {
             eva.post("/" + SignIn.PATH, "user=eva&password=" + PASSWORD);
-            for (String page : List.of("/", backup)) {
+            for (String page : List.of("/", "/volumes", backup)) {
                 assertThat(eva.get(page).body())
                         .contains("wiki/pages", "require the role view")
                         .doesNotContain("onerror");

@@ -2,7 +2,6 @@ package dev.jangada.cli.volumes.data;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -14,6 +13,7 @@ import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.cli.volumes.backup.VolumeRunView;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -77,7 +77,7 @@ public final class VolumesListCommand implements Callable<Integer> {
                         .filter(volumes.asOf()::admits)
                         .toList();
             }
-            List<Backup> backups = new Backups(repository).list(volumes.cluster());
+            List<Backup> backups = RepositoryCatalog.of(repository).backups(volumes.cluster());
             Optional<VolumeRun> run = run(volumes).map(last -> last.only(isShown));
             if (output.isJson()) {
                 json(found, backups, run);

@@ -1,9 +1,12 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.tag;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.server.data.BackupState;
+import dev.jangada.operations.browse.BackupCondition;
+import dev.jangada.operations.browse.BackupState;
+import dev.jangada.operations.browse.Flaw;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
 
@@ -33,6 +36,13 @@ public final class BackupLabels {
     /** A backup state with its mark. */
     public static Html with(BackupState state) {
         return mark(state).with(word(state));
+    }
+
+    /** What a backup lacks, after its state; nothing if it lacks nothing, or only has gaps, which the state says already. */
+    public static Html flaws(BackupCondition condition) {
+        return condition.flaws().stream().allMatch(Flaw.GAPS::equals)
+                ? Html.NONE
+                : Html.localized(locale -> tag("span.small", ": ", condition.flawsIn(locale)));
     }
 
     /** What a backup holds, after its state; nothing if that is everything. */

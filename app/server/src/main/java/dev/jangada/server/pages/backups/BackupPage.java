@@ -2,18 +2,43 @@ package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.Forms.*;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.bullets;
+import static dev.jangada.server.frame.PageParts.button;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.fact;
+import static dev.jangada.server.frame.PageParts.facts;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.progressBar;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.frame.Tables.*;
+import static dev.jangada.server.frame.Tables.column;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.each;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.operations.browse.BackupState;
+import dev.jangada.operations.browse.Flaw;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.BackupDetails;
-import dev.jangada.server.data.BackupState;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -49,8 +74,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
     public Optional<Page> page(PageContext context) {
         List<String> path = context.request().path();
         return path.size() == BACKUP_PATH_LENGTH
-                ? BackupDetails.find(data.repository().get(), data.name(), path.getLast())
-                        .map(details -> page(context, details))
+                ? BackupDetails.find(data, path.getLast()).map(details -> page(context, details))
                 : Optional.empty();
     }
 
@@ -62,18 +86,19 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
         String when = format.longMoment(backup.time());
         boolean isReadable = details.manifest().isPresent();
         boolean isSuspect = !isReadable && details.state() != BackupState.DAMAGED;
+        boolean hasVolumes = details.listing().hasVolumeData(backup);
         BackupsMessage headline = switch (details.state()) {
             case VERIFIED, NOT_VERIFIED -> BackupsMessage.ONE_HEADLINE;
             case PARTIAL -> BackupsMessage.ONE_PARTIAL;
             case DAMAGED -> BackupsMessage.ONE_DAMAGED;
         };
         BackupsMessage lead = switch (details.state()) {
-            case VERIFIED -> BackupsMessage.LEAD_VERIFIED;
+            case VERIFIED -> hasVolumes ? BackupsMessage.LEAD_VERIFIED_WITH_VOLUMES : BackupsMessage.LEAD_VERIFIED;
             case NOT_VERIFIED -> BackupsMessage.LEAD_NOT_VERIFIED;
             case PARTIAL -> BackupsMessage.LEAD_PARTIAL;
             case DAMAGED -> BackupsMessage.LEAD_DAMAGED;
         };
-        var volumes = new VolumeList(data.repository().get(), backup);
+        var volumes = new VolumeList(details.listing(), backup);
         Page page = Page.of(
                 text(BackupsMessage.ONE_TITLE, format.moment(backup.time())),
                 Section.BACKUPS,
@@ -81,6 +106,14 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                         breadcrumb(Section.BACKUPS.address(), BackupsMessage.TITLE),
                         (isSuspect ? Mark.BAD : BackupLabels.mark(details.state())).headline(text(headline, when)),
                         p(
+                                when(
+                                        !details.condition().flaws().isEmpty(),
+                                        tag(
+                                                "strong",
+                                                text(
+                                                        BackupsMessage.LEAD_FLAWS,
+                                                        details.condition().flawsIn(format.locale()))),
+                                        " "),
                                 isSuspect ? BackupsMessage.LEAD_UNREADABLE : lead,
                                 details.nearestComplete()
                                         .map(other -> Html.all(
@@ -89,13 +122,13 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                                                 " ",
                                                 link(Section.backup(other), format.longMoment(other.time())),
                                                 "."))),
-                        volumes.failure(),
                         when(isReadable, actions(backup, details.state()))),
                 details.unreadable().map(why -> StatePages.notShown(BackupsMessage.CONTENTS_UNREADABLE, why)),
+                volumes.problems(context),
                 details.manifest()
                         .map(manifest -> Html.all(
                                 gaps(manifest),
-                                tag("div.row", inIt(format, backup, manifest), notInIt(manifest, volumes.hasData())))),
+                                tag("div.row", inIt(format, backup, manifest), notInIt(manifest, hasVolumes)))),
                 volumes.html(
                         context,
                         data.commandLine("backup", "verify", backup.id().brief(), "--volumes")),
@@ -222,13 +255,14 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                         "out",
                         BackupsMessage.NOT_IN_IT,
                         bullets(notCovered, code -> switch (code) {
-                            case BackupManifest.VOLUME_CONTENTS -> BackupsMessage.NOT_VOLUMES;
+                            case BackupManifest.VOLUME_CONTENTS ->
+                                link(Section.VOLUMES.address(), BackupsMessage.NOT_VOLUMES);
                             case BackupManifest.HOST_FILES -> BackupsMessage.NOT_HOST_FILES;
                             case BackupManifest.ETCD_SNAPSHOT -> BackupsMessage.NOT_ETCD;
                             // Of a newer version.
                             default -> code;
                         }),
-                        p(BackupsMessage.NOT_IN_IT_HINT));
+                        p(link(Section.OVERVIEW.address().at("protection"), BackupsMessage.NOT_IN_IT_HINT)));
     }
 
     private static Html doneWithIt(LocaleFormat format, BackupDetails details) {
@@ -247,7 +281,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                         .map(BackupManifest::startedAt)
                         .orElse(details.backup().time())),
                 BackupsMessage.DID_MAKE,
-                details.backup().complete()
+                details.condition().flaws().stream().allMatch(Flaw::isLaterDamage)
                         ? Mark.OK.with(BackupsMessage.RESULT_COMPLETE)
                         : Mark.PARTIAL.with(BackupsMessage.PARTIAL),
                 details.manifest()

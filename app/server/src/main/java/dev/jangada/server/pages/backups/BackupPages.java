@@ -63,7 +63,7 @@ public final class BackupPages implements PageHandler, FormHandler {
         if (path.size() != ACTION_PATH_LENGTH) {
             return Optional.empty();
         }
-        if (path.get(1).equals(Section.DRILLS)) {
+        if (path.get(1).equals(Section.DRILL_REPORTS)) {
             return new DrillPage(data).page(context, path.getLast());
         }
         return switch (path.getLast()) {
@@ -74,7 +74,7 @@ public final class BackupPages implements PageHandler, FormHandler {
     }
 
     private Optional<Backup> find(String id) {
-        return BackupDetails.find(data.repository().get(), data.name(), id).map(BackupDetails::backup);
+        return BackupDetails.backup(data.listing(), id);
     }
 
     @Override

@@ -1,9 +1,30 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.button;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.fact;
+import static dev.jangada.server.frame.PageParts.facts;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.frame.Tables.*;
+import static dev.jangada.server.frame.Tables.column;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
@@ -179,6 +200,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                         format.dayAndTime(backup.backup().time()))),
                 td(
                         BackupLabels.with(backup.state()),
+                        BackupLabels.flaws(backup.condition()),
                         BackupLabels.extent(backup.backup()),
                         when(backup.isMisdated(), tag("br"), Mark.WARN.with(BackupsMessage.MISDATED)),
                         backup.restore()

@@ -19,13 +19,11 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrillRecord.State;
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.problem.Remark;
-import dev.jangada.repository.Repository;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -43,13 +41,11 @@ record DrillPage(ClusterData data) {
 
     /** The page of the drill with an ID; empty if the cluster has none. */
     Optional<Page> page(PageContext context, String id) {
-        Repository repository = data.repository().get();
-        var store = new EvidenceStore(repository);
-        return store.findDrill(data.name(), id)
-                .map(entry -> page(context.format(), repository, entry, store.readDrill(entry)));
+        BrowseRepository stored = data.browse();
+        return stored.findDrill(data.name(), id).map(entry -> page(context.format(), entry, stored.report(entry)));
     }
 
-    private Page page(LocaleFormat format, Repository repository, EvidenceEntry entry, DrillRecord drill) {
+    private Page page(LocaleFormat format, EvidenceEntry entry, DrillRecord drill) {
         String asOf = format.longMoment(drill.asOf());
         Html headline = switch (drill.verdict()) {
             case PASSED ->
@@ -67,8 +63,8 @@ record DrillPage(ClusterData data) {
         List<Remark> findings = drill.texts(State.FAILED);
         return Page.of(
                 text(BackupsMessage.DRILL_TITLE, format.moment(entry.begun())),
-                Section.BACKUPS,
-                head(breadcrumb(Section.BACKUPS.address(), BackupsMessage.TITLE), headline),
+                Section.DRILLS,
+                head(breadcrumb(Section.DRILLS.address(), BackupsMessage.DRILLS), headline),
                 when(
                         !findings.isEmpty(),
                         Note.BAD.section(
@@ -82,7 +78,7 @@ record DrillPage(ClusterData data) {
                         "div.row",
                         list("checked", BackupsMessage.DRILL_CHECKED, drill.texts(State.PASSED)),
                         list("not-checked", BackupsMessage.DRILL_NOT_CHECKED, drill.texts(State.NOT_CHECKED))),
-                tag("div.row", details(format, repository, entry, drill), steps(format, drill)),
+                tag("div.row", details(format, entry, drill), steps(format, drill)),
                 command(data.commandLine(
                         "backup", "evidence", "--drill", entry.id().brief())));
     }
@@ -91,13 +87,12 @@ record DrillPage(ClusterData data) {
         return when(!texts.isEmpty(), sheet(id, heading, bullets(texts, text -> text)));
     }
 
-    private Html details(LocaleFormat format, Repository repository, EvidenceEntry entry, DrillRecord drill) {
-        Html source = new Backups(repository)
-                .list(Optional.of(data.name())).stream()
-                        .filter(entry.about()::isSameBackup)
-                        .findFirst()
-                        .map(backup -> link(Section.backup(backup), drill.source()))
-                        .orElseGet(() -> Html.all(drill.source()));
+    private Html details(LocaleFormat format, EvidenceEntry entry, DrillRecord drill) {
+        Html source = data.listing().backups().stream()
+                .filter(entry.about()::isSameBackup)
+                .findFirst()
+                .map(backup -> link(Section.backup(backup), drill.source()))
+                .orElseGet(() -> Html.all(drill.source()));
         return sheet(
                 "details",
                 BackupsMessage.DRILL_DETAILS,

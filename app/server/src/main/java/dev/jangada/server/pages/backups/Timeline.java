@@ -1,10 +1,14 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.operations.browse.BackupState;
 import dev.jangada.server.data.BackupList;
-import dev.jangada.server.data.BackupState;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.Night;

@@ -53,7 +53,7 @@ public record ChangesPage(ClusterData data) implements PageHandler {
                         "start",
                         ChangesPageMessage.START,
                         p(ChangesPageMessage.START_SERVICE),
-                        commandBox("jangada schedule install --continuous"),
+                        commandBox(data.commandLine("schedule", "install", "--continuous")),
                         p(ChangesPageMessage.START_FOREGROUND),
                         commandBox(data.commandLine("backup", "record")),
                         tag("p.quiet", ChangesPageMessage.NEEDS_ETCD)));

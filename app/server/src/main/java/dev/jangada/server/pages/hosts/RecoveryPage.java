@@ -1,9 +1,29 @@
 package dev.jangada.server.pages.hosts;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.commandBox;
+import static dev.jangada.server.frame.PageParts.fact;
+import static dev.jangada.server.frame.PageParts.facts;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.progressBar;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.frame.Tables.*;
+import static dev.jangada.server.frame.Tables.column;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.each;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.hosts.procedure.ProcedurePlan;
@@ -173,7 +193,7 @@ record RecoveryPage(ClusterData data) {
                         when(
                                 isSilent && recovery.phase() != Phase.STOPPED,
                                 p(text(HostsPageMessage.SILENT_RECOVERY_HINT, recovery.who()))),
-                        p(advice(recovery, hasCommitted)));
+                        p(format.text(advice(recovery, hasCommitted))));
     }
 
     private static HostsPageMessage advice(ProcedureProgress<ProcedurePlan> recovery, boolean hasCommitted) {

@@ -4,7 +4,6 @@ import static dev.jangada.server.html.Html.each;
 import static dev.jangada.server.html.Html.tag;
 
 import dev.jangada.operations.source.CommandHints;
-import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.repair.diagnosis.Remedy;
@@ -32,15 +31,11 @@ final class CauseList {
                 (cause.isOutage() ? Mark.BAD : Mark.WARN).icon(),
                 tag(
                         "div",
-                        tag("h3", Sentences.first(text(format, cause.headline()))),
+                        tag("h3", Sentences.first(format.text(cause.headline()))),
                         cause.evidence().isEmpty()
                                 ? Html.NONE
-                                : tag("ul", each(cause.evidence(), line -> tag("li", text(format, line)))),
-                        Sentences.paragraph(text(format, cause.remedy().text())),
+                                : tag("ul", each(cause.evidence(), line -> tag("li", format.text(line)))),
+                        Sentences.paragraph(format.text(cause.remedy().text())),
                         next.filter(_ -> !(cause.remedy() instanceof Remedy.Manual))));
-    }
-
-    private static String text(LocaleFormat format, LocalizedMessage message) {
-        return message.in(format.locale());
     }
 }

@@ -1,7 +1,16 @@
 package dev.jangada.server.pages.overview;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.checklistItem;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
@@ -11,7 +20,6 @@ import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.LocaleFormat;
-import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import java.util.List;
@@ -74,17 +82,13 @@ final class FirstSteps {
                                 false,
                                 OverviewMessage.FIRST_SCHEDULE,
                                 OverviewMessage.FIRST_SCHEDULE_HINT,
-                                code("jangada schedule install"))),
+                                code(data.commandLine("schedule", "install")))),
                 when(
                         !others.isEmpty(),
                         section("next", OverviewMessage.FIRST_FINDINGS, FindingList.of(format, others))));
     }
 
     private static Html step(boolean isDone, OverviewMessage what, Object how, Html command) {
-        Mark mark = isDone ? Mark.OK : Mark.WAIT;
-        return tag(
-                "li",
-                tag("span", mark.icon(), tag("span.unseen", isDone ? OverviewMessage.DONE : OverviewMessage.TO_DO)),
-                tag("div", tag("h2", what), p(how, " ", command)));
+        return checklistItem(isDone, tag("h2", what), p(how, " ", command));
     }
 }

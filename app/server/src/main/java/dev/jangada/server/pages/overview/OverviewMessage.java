@@ -79,8 +79,6 @@ enum OverviewMessage implements Message {
     FIRST_BACKUP_HINT,
     FIRST_SCHEDULE,
     FIRST_SCHEDULE_HINT,
-    DONE,
-    TO_DO,
     BACKUP_OTHER_CLUSTER,
     EVENTS_ETCD,
     DOWN_ETCD_OTHER,

@@ -36,11 +36,9 @@ import dev.jangada.server.html.Html;
 import dev.jangada.server.http.Form;
 import dev.jangada.server.login.AuditLog;
 import dev.jangada.server.login.Role;
-import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.NodeText;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
-import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,18 +73,15 @@ public record FilesPage(ClusterData data, AuditLog log) {
 
     private Optional<VolumeBackup> volume(PageContext context, Backup backup) {
         return VolumeName.parse(context.request().parameter(VOLUME_PARAMETER))
-                .flatMap(name -> store().catalog(Optional.of(backup.cluster())).find(name, new AsOf.OfBackup(backup)));
-    }
-
-    private VolumeStore store() {
-        return new VolumeStore(data.repository().get());
+                .flatMap(name ->
+                        Optional.ofNullable(data.listing().volumes(backup).get(name)));
     }
 
     /** The page; empty if the backup has no such volume or path. */
     public Optional<Page> page(PageContext context, Backup backup) {
         FilePath path = FilePath.parse(context.request().parameter(PATH_PARAMETER));
         return volume(context, backup).flatMap(volume -> {
-            StoredTree files = store().content(volume).files();
+            StoredTree files = data.browse().files(volume);
             return files.find(path.toString())
                     .filter(node -> path.names().isEmpty() || node.type() == NodeType.DIRECTORY)
                     .map(_ -> page(context, backup, volume, files, path));
@@ -215,7 +210,7 @@ public record FilesPage(ClusterData data, AuditLog log) {
         }
         FilePath path = FilePath.parse(form.field(FILE_FIELD));
         return volume(context, backup).flatMap(volume -> {
-            StoredTree files = store().content(volume).files();
+            StoredTree files = data.browse().files(volume);
             return files.find(path.toString())
                     .filter(node -> node.type() == NodeType.FILE)
                     .map(node -> {

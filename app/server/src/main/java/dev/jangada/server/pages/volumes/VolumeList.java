@@ -19,24 +19,19 @@ import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.problem.Remark;
-import dev.jangada.repository.Repository;
 import dev.jangada.server.frame.LocaleFormat;
-import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.MissingRight;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageParts;
 import dev.jangada.server.frame.StatePages;
-import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.login.Role;
-import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRun;
-import dev.jangada.volumes.store.VolumeRuns;
-import dev.jangada.volumes.store.VolumeStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -45,65 +40,56 @@ import java.util.Optional;
 public final class VolumeList {
 
     private final Backup backup;
-    private final VolumeStore store;
-    private final List<VolumeRuns.Entry> runs;
+    private final BackupListing listing;
 
-    /** Lists the runs of the backup's cluster. The volume repository is not contacted unless there is one. */
-    public VolumeList(Repository repository, Backup backup) {
+    /** The volume repository is not contacted unless the cluster has volume runs. */
+    public VolumeList(BackupListing listing, Backup backup) {
         this.backup = backup;
-        this.store = new VolumeStore(repository);
-        this.runs = store.runs().list(Optional.of(backup.cluster()));
+        this.listing = listing;
     }
 
-    /** Whether volumes were backed up with the backup or before it. */
-    public boolean hasData() {
-        return runs.stream()
-                .anyMatch(run -> run.volumes() > 0
-                        && (run.origin().belongsTo(backup) || run.time().isBefore(backup.time())));
+    /** The volumes that failed, and the warnings about others. */
+    public Html problems(PageContext context) {
+        return StatePages.part(
+                VolumesPageMessage.VOLUMES_UNREADABLE,
+                () -> Html.all(listing.volumeRun(backup).map(run -> problems(run, showsReasons(context)))));
     }
 
-    /** A sentence for the top of the page if volumes failed, because the backup itself is still complete. */
-    public Html failure() {
-        return when(
-                VolumeRuns.of(runs, backup).filter(run -> !run.isComplete()).isPresent(),
-                p(Mark.PARTIAL.with(link(Address.here("failed-volumes"), VolumesPageMessage.DATA_IS_PARTIAL))));
+    /** Reasons quote annotations, and the commands and output of hooks. */
+    private static boolean showsReasons(PageContext context) {
+        return context.may(Role.VIEW);
     }
 
-    /** The volumes, after those that failed; nothing for a cluster without volume backups. */
+    /** The volumes; nothing for a cluster without volume backups. */
     public Html html(PageContext context, String verifyCommand) {
         LocaleFormat format = context.format();
-        // Reasons quote annotations, and the commands and output of hooks.
-        boolean showsReasons = context.may(Role.VIEW);
-        return runs.isEmpty()
+        boolean showsReasons = showsReasons(context);
+        return !listing.hasVolumeRuns()
                 ? Html.NONE
                 : StatePages.part(VolumesPageMessage.VOLUMES_UNREADABLE, () -> {
-                    Optional<VolumeRun> run = VolumeRuns.of(runs, backup).map(store.runs()::read);
-                    Collection<VolumeBackup> volumes = store.catalog(Optional.of(backup.cluster()))
-                            .find(new AsOf.OfBackup(backup))
-                            .values();
+                    Optional<VolumeRun> run = listing.volumeRun(backup);
+                    Collection<VolumeBackup> volumes = listing.volumes(backup).values();
                     List<VolumeRun.Missing> skipped =
                             run.map(VolumeRun::notCovered).orElse(List.of());
-                    return Html.all(
-                            run.map(known -> problems(known, showsReasons)),
-                            when(
-                                    !volumes.isEmpty() || !skipped.isEmpty(),
-                                    sheet(
-                                            "volumes",
-                                            VolumesPageMessage.VOLUMES,
-                                            when(
-                                                    !volumes.isEmpty(),
-                                                    volumes(format, volumes),
-                                                    tag(
-                                                            "p.small.quiet",
-                                                            VolumesPageMessage.VERIFY_SEPARATELY,
-                                                            " ",
-                                                            PageParts.code(verifyCommand))),
-                                            when(
-                                                    !skipped.isEmpty(),
-                                                    details(
-                                                            false,
-                                                            text(VolumesPageMessage.SKIPPED, skipped.size()),
-                                                            reasons(skipped, showsReasons))))));
+                    return Html.all(when(
+                            !volumes.isEmpty() || !skipped.isEmpty(),
+                            sheet(
+                                    "volumes",
+                                    VolumesPageMessage.VOLUMES,
+                                    when(
+                                            !volumes.isEmpty(),
+                                            volumes(format, volumes),
+                                            tag(
+                                                    "p.small.quiet",
+                                                    VolumesPageMessage.VERIFY_SEPARATELY,
+                                                    " ",
+                                                    PageParts.code(verifyCommand))),
+                                    when(
+                                            !skipped.isEmpty(),
+                                            details(
+                                                    false,
+                                                    text(VolumesPageMessage.SKIPPED, skipped.size()),
+                                                    reasons(skipped, showsReasons))))));
                 });
     }
 
@@ -172,6 +158,11 @@ public final class VolumeList {
                                 tag("strong", volume.name().toString()),
                                 ": ",
                                 showsReasons ? remark(volume.reason()) : MissingRight.hiddenDetails())));
+    }
+
+    /** A reason, if the user may see it. */
+    static Html reason(PageContext context, Remark reason) {
+        return showsReasons(context) ? remark(reason) : Html.all(MissingRight.hiddenDetails());
     }
 
     /** Further lines of a remark are meant to be copied. */

@@ -1,0 +1,152 @@
+package dev.jangada.server.pages.backups;
+
+import static dev.jangada.server.frame.PageParts.checklistItem;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.mainAction;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.frame.PageParts.sheet;
+import static dev.jangada.server.frame.Tables.column;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
+
+import dev.jangada.backup.evidence.DrillHistory;
+import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.DrillSetup;
+import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.LocaleFormat;
+import dev.jangada.server.frame.Mark;
+import dev.jangada.server.frame.Page;
+import dev.jangada.server.frame.PageContext;
+import dev.jangada.server.frame.PageHandler;
+import dev.jangada.server.frame.Section;
+import dev.jangada.server.html.Html;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The drills of the cluster, newest first, and what is needed to run them. */
+public record DrillsPage(ClusterData data) implements PageHandler {
+
+    private static final int MAX_ROWS = 100;
+
+    @Override
+    public Optional<Page> page(PageContext context) {
+        LocaleFormat format = context.format();
+        data.requireRepository();
+        BackupListing listing = data.listing();
+        DrillHistory history = DrillHistory.of(listing.evidence());
+        DrillSetup setup = DrillSetup.of(data.cluster(), Backup.latest(listing.backups()));
+        return Optional.of(Page.of(
+                BackupsMessage.DRILLS,
+                Section.DRILLS,
+                head(
+                        headline(format, history),
+                        p(BackupsMessage.DRILLS_LEAD, " ", schedule(format)),
+                        history.failed()
+                                .or(history::notRun)
+                                .map(drill -> mainAction(Section.drill(drill), BackupsMessage.DRILL_OPEN))),
+                when(
+                        !history.drills().isEmpty(),
+                        sheet("results", BackupsMessage.DRILL_RESULTS, results(format, listing, history))),
+                when(!setup.canRun() || !setup.isScheduled(), steps(setup)),
+                when(
+                        setup.canRun(),
+                        tag("div.cli", p(BackupsMessage.DRILL_NOW), code(data.commandLine("backup", "drill"))))));
+    }
+
+    private Html headline(LocaleFormat format, DrillHistory history) {
+        if (history.failed().isPresent()) {
+            return Mark.BAD.headline(text(
+                    BackupsMessage.DRILL_FAILED,
+                    format.longMoment(history.failed().get().about().time())));
+        }
+        if (history.notRun().isPresent()) {
+            return Mark.WARN.headline(BackupsMessage.LAST_DRILL_NOT_RUN);
+        }
+        Optional<Duration> interval = data.settings().drill().interval();
+        return history.lastPassed()
+                .map(drill -> {
+                    // One drill may be missed, or spent on an older backup.
+                    boolean isOverdue = interval.filter(every ->
+                                    drill.begun().plus(every.multipliedBy(2)).isBefore(format.now()))
+                            .isPresent();
+                    Mark mark = isOverdue ? Mark.WARN : interval.isPresent() ? Mark.OK : Mark.UNKNOWN;
+                    return mark.headline(text(BackupsMessage.LAST_DRILL_PASSED, format.age(drill.begun())));
+                })
+                .orElseGet(() -> interval.isPresent()
+                        ? Mark.UNKNOWN.headline(BackupsMessage.NO_DRILL_YET)
+                        : Mark.GONE.headline(BackupsMessage.DRILLS_OFF));
+    }
+
+    private Html schedule(LocaleFormat format) {
+        return data.settings()
+                .drill()
+                .interval()
+                .map(every -> every.isZero()
+                        ? text(BackupsMessage.DRILLS_ALWAYS)
+                        : text(
+                                BackupsMessage.DRILLS_EVERY,
+                                format.age(format.now().minus(every))))
+                .orElseGet(() -> text(BackupsMessage.DRILLS_UNSCHEDULED));
+    }
+
+    private static Html results(LocaleFormat format, BackupListing listing, DrillHistory history) {
+        return table(
+                columns(
+                        BackupsMessage.DRILL_REPORT,
+                        BackupsMessage.HEAD_RESULT,
+                        BackupsMessage.DRILL_BACKUP,
+                        column(".num.wide", BackupsMessage.HEAD_TOOK),
+                        column(".wide", BackupsMessage.HEAD_BY)),
+                history.drills().reversed().stream().limit(MAX_ROWS).map(drill -> {
+                    Html taken = format.dayAndTime(drill.about().time());
+                    return tr(
+                            rowHead(link(Section.drill(drill), format.dayAndTime(drill.begun()))),
+                            td(result(drill)),
+                            td(listing.backups().stream()
+                                    .filter(drill.about()::isSameBackup)
+                                    .findFirst()
+                                    .map(backup -> link(Section.backup(backup), taken))
+                                    .orElse(taken)),
+                            tag("td.num.wide", format.took(drill.took())),
+                            tag("td.wide", drill.by().toString()));
+                }));
+    }
+
+    private static Html result(EvidenceEntry drill) {
+        return switch (DrillRecord.Verdict.of(drill)) {
+            case PASSED -> Mark.OK.with(BackupsMessage.RESULT_PASSED);
+            case FAILED -> Mark.BAD.with(BackupsMessage.RESULT_FAILED);
+            case NOT_RUN -> Mark.UNKNOWN.with(BackupsMessage.RESULT_NOT_RUN);
+        };
+    }
+
+    private static Html steps(DrillSetup setup) {
+        return section(
+                "enable",
+                BackupsMessage.DRILLS_ENABLE,
+                tag(
+                        "ol.todo",
+                        step(setup.hasSnapshot(), BackupsMessage.DRILLS_SNAPSHOT, BackupsMessage.DRILLS_SNAPSHOT_HINT),
+                        step(setup.hasPlace(), BackupsMessage.DRILLS_PLACE, BackupsMessage.DRILLS_PLACE_HINT),
+                        step(
+                                setup.isScheduled(),
+                                BackupsMessage.DRILLS_SCHEDULE,
+                                Html.all(BackupsMessage.DRILLS_SCHEDULE_HINT, " ", code("drill: {every: 7d}")))));
+    }
+
+    private static Html step(boolean isDone, BackupsMessage what, Object how) {
+        return checklistItem(isDone, tag("h3", what), when(!isDone, p(how)));
+    }
+}

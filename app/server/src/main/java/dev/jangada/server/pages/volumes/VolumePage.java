@@ -1,0 +1,115 @@
+package dev.jangada.server.pages.volumes;
+
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.button;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.commandBox;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.sheet;
+import static dev.jangada.server.frame.Tables.column;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
+
+import dev.jangada.operations.browse.VolumeInventory;
+import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.LocaleFormat;
+import dev.jangada.server.frame.Page;
+import dev.jangada.server.frame.PageContext;
+import dev.jangada.server.frame.Section;
+import dev.jangada.server.html.Html;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeSummary;
+import java.util.List;
+
+/** The backups of one volume, and the ways to restore the newest. */
+record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
+
+    private static final int MAX_ROWS = 100;
+
+    Page page(PageContext context) {
+        String name = volume.name().toString();
+        List<VolumeInventory.Copy> copies = volume.copies();
+        return Page.of(
+                name,
+                Section.VOLUMES,
+                head(
+                        breadcrumb(Section.VOLUMES.address(), VolumesPageMessage.TITLE),
+                        h1(name),
+                        tag("div", VolumeLabels.of(context, volume))),
+                volume.newest().map(copy -> restore(context.format(), copy)),
+                when(
+                        !copies.isEmpty(),
+                        sheet(
+                                "copies",
+                                text(VolumesPageMessage.COPIES, copies.size()),
+                                table(
+                                        columns(
+                                                VolumesPageMessage.HEAD_READ,
+                                                VolumesPageMessage.HEAD_SOURCE,
+                                                column(".wide", VolumesPageMessage.HEAD_CONSISTENCY),
+                                                column(".num.wide", VolumesPageMessage.HEAD_FILES),
+                                                column(".num", VolumesPageMessage.HEAD_SIZE)),
+                                        copies.stream().limit(MAX_ROWS).map(copy -> row(context.format(), copy))),
+                                when(
+                                        copies.size() > MAX_ROWS,
+                                        tag(
+                                                "p.small.quiet",
+                                                text(VolumesPageMessage.MORE_COPIES, copies.size() - MAX_ROWS))))),
+                command(data.commandLine("volumes", "list", name)));
+    }
+
+    private Html restore(LocaleFormat format, VolumeInventory.Copy copy) {
+        VolumeName name = volume.name();
+        String source = copy.source();
+        boolean isDeleted = volume.state() == VolumeInventory.State.DELETED;
+        return sheet(
+                "restore",
+                text(VolumesPageMessage.RESTORE, format.moment(copy.data().time())),
+                when(
+                        copy.data().hasFiles() && !isDeleted,
+                        p(VolumesPageMessage.RESTORE_IN_PLACE),
+                        commandBox(data.commandLine(
+                                "volumes", "restore", name.name(), "-n", name.namespace(), "--from", source))),
+                when(
+                        copy.data().hasFiles() && copy.backup().isPresent(),
+                        p(VolumesPageMessage.RESTORE_DELETED),
+                        commandBox(data.commandLine("restore", "--from", source, "-n", name.namespace()))),
+                p(copy.data().hasFiles() ? VolumesPageMessage.RESTORE_FILES : VolumesPageMessage.RESTORE_DUMP),
+                commandBox(data.commandLine(
+                        "volumes",
+                        "restore",
+                        name.name(),
+                        "-n",
+                        name.namespace(),
+                        "--from",
+                        source,
+                        "--to-dir",
+                        name.name())),
+                copy.backup()
+                        .map(backup ->
+                                tag("p.actions", button(FilesPage.address(backup, name), VolumesPageMessage.BROWSE))));
+    }
+
+    private Html row(LocaleFormat format, VolumeInventory.Copy copy) {
+        VolumeSummary summary = copy.data().summary();
+        Html time = format.time(summary.started());
+        return tr(
+                rowHead(copy.backup()
+                        .map(backup -> link(FilesPage.address(backup, volume.name()), time))
+                        .orElse(time)),
+                td(code(copy.source())),
+                tag("td.wide", summary.consistencyLabel()),
+                tag("td.num.wide", format.number(summary.files())),
+                tag("td.num", format.size(summary.bytes())));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.jangada.operations.browse;
+
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.export.Export;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.StoredEtcdData;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeStore;
+import java.util.Optional;
+
+/**
+ * Finds and reads the backups, reports and recorded changes in a repository.
+ *
+ * @param cluster decides whose backups are meant, and receives warnings
+ * @param repository stays open while results are read; the caller closes it
+ */
+public record BrowseRepository(Cluster cluster, Repository repository) {
+
+    private Backups store() {
+        return new Backups(repository);
+    }
+
+    /**
+     * The name of the cluster that is meant; empty if none is named and there are no backups.
+     *
+     * @throws Problem if there are backups of several clusters, and none is named
+     */
+    public Optional<String> clusterName() {
+        return cluster.backups().clusterIn(store());
+    }
+
+    /** Lists the backups of one cluster or of all. */
+    public BackupListing list(Optional<String> name) {
+        return new BackupListing(store(), name);
+    }
+
+    /**
+     * The backup with an ID, the beginning of one, or {@code latest}.
+     *
+     * @param allClusters whether {@code latest} is the latest of all clusters
+     * @throws Problem if there is no such backup
+     */
+    public Backup find(String id, boolean allClusters) {
+        return cluster.backups().find(store(), id, allClusters);
+    }
+
+    /**
+     * Reads the manifest of a backup.
+     *
+     * @throws Problem if it is damaged, or has a newer format
+     */
+    public BackupManifest manifest(Backup backup) {
+        return store().manifest(backup);
+    }
+
+    /** Opens the objects of a backup. Closing them leaves the repository open. */
+    public ObjectSource objects(Backup backup) {
+        return store().open(backup);
+    }
+
+    /** Writes a backup to plain files. */
+    public Export export(Backup backup) {
+        return new Export(repository, backup);
+    }
+
+    /** The etcd data of a backup or a moment. The caller closes it. */
+    public StoredEtcdData etcdData(SourceName.StoredBackup name) {
+        return StoredEtcdData.find(cluster, store(), name);
+    }
+
+    /** Opens the files of a volume backup. */
+    public StoredTree files(VolumeBackup volume) {
+        return new VolumeStore(repository).content(volume).files();
+    }
+
+    /** Opens the change log of a cluster, which is empty if nothing was recorded. */
+    public ChangeLog changes(String name) {
+        return ChangeLog.open(repository, name);
+    }
+
+    /**
+     * Finds a drill of a cluster.
+     *
+     * @param id the ID of its record, the beginning of one, or {@code latest}
+     */
+    public Optional<EvidenceEntry> findDrill(String name, String id) {
+        return new EvidenceStore(repository).findDrill(name, id);
+    }
+
+    /**
+     * Reads the report of a drill.
+     *
+     * @throws Problem if it is damaged, or has a newer format
+     */
+    public DrillRecord report(EvidenceEntry drill) {
+        return new EvidenceStore(repository).readDrill(drill);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.jangada.operations.browse;
+
+import dev.jangada.kube.cluster.restore.Coded;
+import dev.jangada.problem.LocalizedMessage;
+
+/** Why a backup does not restore everything that it should. */
+public enum Flaw implements Coded {
+    /** It is not complete. */
+    GAPS("gaps", BrowseMessage.FLAW_GAPS),
+    /** It lacks an etcd snapshot or a host that the settings ask for. */
+    PART_MISSING("part-missing", BrowseMessage.FLAW_PART_MISSING),
+    /** Its volume run did not store all volumes. */
+    VOLUMES_FAILED("volumes-failed", BrowseMessage.FLAW_VOLUMES_FAILED),
+    /** The newest verification of its volume data found damage. */
+    VOLUMES_DAMAGED("volumes-damaged", BrowseMessage.FLAW_VOLUMES_DAMAGED),
+    /** Volume data that a restore would use no longer exists. */
+    VOLUMES_MISSING("volumes-missing", BrowseMessage.FLAW_VOLUMES_MISSING);
+
+    private final String code;
+    private final BrowseMessage label;
+
+    Flaw(String code, BrowseMessage label) {
+        this.code = code;
+        this.label = label;
+    }
+
+    @Override
+    public String code() {
+        return code;
+    }
+
+    /** Whether the backup did not have it when it was made. */
+    public boolean isLaterDamage() {
+        return this == VOLUMES_DAMAGED || this == VOLUMES_MISSING;
+    }
+
+    /** A few words without a period. */
+    public LocalizedMessage label() {
+        return LocalizedMessage.of(label);
+    }
+}
