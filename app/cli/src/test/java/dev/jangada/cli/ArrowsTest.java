@@ -17,7 +17,10 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.parts.BackupCreator;
 import dev.jangada.backup.schedule.ScheduledRun;
@@ -40,6 +43,11 @@ import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.recovery.planner.RecoveryPlanner;
 import dev.jangada.recovery.step.Recovery;
 import dev.jangada.repair.procedure.RepairProcedure;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.maintenance.VolumeForgetter;
+import dev.jangada.volumes.maintenance.VolumeVerifier;
+import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.store.VolumeStore;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,8 +158,16 @@ class ArrowsTest {
                 arguments(Restores.class, CONSTRUCTOR),
                 arguments(ClusterRuns.class, CONSTRUCTOR),
                 arguments(BackupCreator.class, ANY_MEMBER),
-                arguments(Backups.class, "create|verify"),
-                arguments(EvidenceStore.class, "add"),
+                arguments(Backups.class, ANY_MEMBER),
+                arguments(EvidenceStore.class, ANY_MEMBER),
+                arguments(VolumeRuns.class, ANY_MEMBER),
+                arguments(VolumeStore.class, "<init>|catalog|runs|write|writers"),
+                arguments(ChangeLog.class, "open|clusters"),
+                arguments(Repository.class, "nested|createNested|snapshots|copyTo|forget|write"),
+                arguments(BackupForgetter.class, ANY_MEMBER),
+                arguments(VolumeForgetter.class, ANY_MEMBER),
+                arguments(VolumeVerifier.class, "<init>|all"),
+                arguments(ChangeLogCopy.class, ANY_MEMBER),
                 arguments(ScheduledRun.class, ANY_MEMBER),
                 arguments(ClusterStatus.class, "of"),
                 arguments(Applier.class, ANY_MEMBER),

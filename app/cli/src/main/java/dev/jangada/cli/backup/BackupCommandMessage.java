@@ -96,9 +96,9 @@ enum BackupCommandMessage implements Message {
     EXPORTED_SETTINGS,
     ETCD_UNCONFIGURED,
     HEAD_DRILL,
-    CREATED_WITHOUT_VOLUMES;,
-    COPY_DAMAGED,
-    IS_PARTIAL;,
+    CREATED_WITHOUT_VOLUMES,
+    IS_PARTIAL,
+    EXPORTED_TAR_NO_VOLUMES;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

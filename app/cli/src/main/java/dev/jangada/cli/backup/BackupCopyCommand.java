@@ -95,28 +95,13 @@ final class BackupCopyCommand implements Callable<Integer> {
         if (output.isJson()) {
             JsonOutput.print(terminal, json);
         } else if (result.backups().isEmpty() && result.lost().isEmpty()) {
-            printNone(location, result);
+            BackupListCommand.printNone(jangada, use, location, result.cluster(), result.clusters());
         }
         terminal.out().flush();
         Stream.of(result.warnings(), result.skipped(), result.lost())
                 .flatMap(List::stream)
                 .forEach(terminal::warn);
         return result.exitCode().code();
-    }
-
-    private void printNone(String where, CopyBackups.Result result) {
-        String next = use.followUp(jangada, "jangada", "backup", "create");
-        if (result.cluster().isEmpty() || result.clusters().isEmpty()) {
-            jangada.terminal().note(BackupCommandMessage.NO_BACKUPS, where, next);
-        } else {
-            jangada.terminal()
-                    .note(
-                            BackupCommandMessage.NO_BACKUPS_OF,
-                            where,
-                            result.cluster().get(),
-                            String.join(", ", result.clusters()),
-                            next);
-        }
     }
 
     private void copiedVolumes(ObjectNode json, List<CopiedSnapshot> volumes) {

@@ -22,6 +22,7 @@ import dev.jangada.repository.Repository;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,12 @@ final class BackupExportCommand implements Callable<Integer> {
                 export.tar(tar);
                 jangada.warnIfOpenToOthers(tar);
                 terminal.say(BackupCommandMessage.EXPORTED_TAR, tar, backup.id().brief());
+                int volumes = backups.list(Optional.of(backup.cluster()))
+                        .volumes(backup)
+                        .size();
+                if (volumes > 0) {
+                    terminal.note(BackupCommandMessage.EXPORTED_TAR_NO_VOLUMES, volumes, backup.sourceName());
+                }
             } else if (settings != null) {
                 BackupManifest manifest = backups.manifest(backup);
                 Export.settings(manifest, settings);

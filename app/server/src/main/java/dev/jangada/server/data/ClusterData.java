@@ -90,7 +90,10 @@ public final class ClusterData implements AutoCloseable {
         this.name = name;
         var sizes = new BackupSizes();
         this.status = new CachedValue<>(clock, threads, this::check);
-        this.backups = new CachedValue<>(clock, threads, partly -> BackupList.of(browse(), name, sizes));
+        this.backups = new CachedValue<>(
+                clock,
+                threads,
+                partly -> BackupList.of(new BrowseRepository(served.silent(), sameRepository()), name, sizes));
         this.volumes = new CachedValue<>(clock, threads, _ -> readVolumes());
         this.repositoryBytes =
                 new CachedValue<>(clock, threads, partly -> repository.get().packBytes());
@@ -383,12 +386,19 @@ public final class ClusterData implements AutoCloseable {
     private ClusterStatus check(Consumer<ClusterStatus> partly) {
         var collect = new CollectStatus(cluster(), served.timeout(), clock);
         var known = new ClusterStatus[] {nothing()};
-        DiagnosedStatus found = collect.run(collect.plan(name, reader -> reader.accept(repository.get())), part -> {
+        DiagnosedStatus found = collect.run(collect.plan(name, reader -> reader.accept(sameRepository())), part -> {
             known[0] = PartialStatus.with(known[0], part);
             partly.accept(known[0]);
         });
         diagnosed = found;
         return found.status();
+    }
+
+    /** The snapshots of a repository that was created in the place of the open one would look damaged. */
+    private Repository sameRepository() {
+        Repository open = repository.get();
+        open.requireSame();
+        return open;
     }
 
     private ClusterStatus nothing() {

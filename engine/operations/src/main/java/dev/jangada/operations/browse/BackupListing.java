@@ -8,6 +8,7 @@ import dev.jangada.backup.evidence.MonthReport;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.store.AsOf;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** The backups of one cluster or of all, as they were listed at one time, with their audit records and volume runs. Not thread-safe. */
 public final class BackupListing {
@@ -33,6 +35,7 @@ public final class BackupListing {
     private final List<VolumeRuns.Entry> runs;
     private final TrustedTime time;
     private final EvidenceIndex evidence;
+    private @Nullable OpenDamage damage;
 
     BackupListing(Backups store, Optional<String> cluster) {
         this.store = store;
@@ -107,7 +110,7 @@ public final class BackupListing {
         return catalog.volumes(Optional.of(backup.cluster())).find(new AsOf.OfBackup(backup));
     }
 
-    /** The condition of a backup, as far as the outer repository tells. Makes no request. */
+    /** The condition of a backup, as far as the outer repository tells. */
     public BackupCondition condition(Backup backup) {
         return condition(backup, recordedFlaws(backup));
     }
@@ -141,10 +144,17 @@ public final class BackupListing {
                 .findFirst()
                 .filter(entry -> entry.verdict() == Evidence.Verdict.FAILED)
                 .isPresent();
-        if (isDamaged) {
+        if (isDamaged || (hasVolumeRuns() && damage().affectsVolumesOf(backup))) {
             flaws.add(Flaw.VOLUMES_DAMAGED);
         }
         return flaws;
+    }
+
+    private OpenDamage damage() {
+        if (damage == null) {
+            damage = OpenDamage.read(catalog.repository());
+        }
+        return damage;
     }
 
     private BackupCondition condition(Backup backup, List<Flaw> flaws) {

@@ -12,6 +12,7 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.backup.incident.LogSummary;
 import dev.jangada.backup.incident.LogSummary.Period;
 import dev.jangada.backup.moment.Moments;
@@ -64,6 +65,7 @@ public record ChangesPage(ClusterData data) implements PageHandler {
         var incidents = new IncidentList(format, data, summary);
         SelectedMoment selected = SelectedMoment.of(context, summary);
         boolean isBehind = recorded.until().isBefore(format.now().minus(Moments.MAX_RECORDER_DELAY));
+        boolean isOff = RecorderSwitch.of(summary.log()) == RecorderSwitch.OFF;
         boolean isAllKnown =
                 !isBehind && summary.gaps().isEmpty() && summary.damage().isEmpty();
         return Html.all(
@@ -74,8 +76,9 @@ public record ChangesPage(ClusterData data) implements PageHandler {
                                 format.moment(recorded.from()),
                                 format.exactMoment(recorded.until()),
                                 summary.gaps().size()))),
+                when(isOff, Note.PLAIN.paragraph(ChangesPageMessage.SWITCHED_OFF)),
                 when(
-                        isBehind,
+                        isBehind && !isOff,
                         Note.WARN.section(
                                 "behind",
                                 text(ChangesPageMessage.BEHIND, format.age(recorded.until())),

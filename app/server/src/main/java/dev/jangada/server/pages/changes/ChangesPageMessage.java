@@ -52,5 +52,6 @@ enum ChangesPageMessage implements Message {
     CREATED,
     UPDATED,
     TERMINATING,
-    DELETED
+    DELETED,
+    SWITCHED_OFF
 }
