@@ -136,6 +136,11 @@ public final class ChangeLog {
         return catalog.repository().clock();
     }
 
+    /** Returns the repository of this log. */
+    public Repository repository() {
+        return catalog.repository();
+    }
+
     String cluster() {
         return cluster;
     }

@@ -30,7 +30,7 @@ public enum RecorderSwitch {
      * @throws Problem if the repository cannot be read
      */
     public static RecorderSwitch of(ChangeLog log) {
-        JsonNode entry = load(log.catalog().repository()).path(CLUSTERS).path(log.cluster());
+        JsonNode entry = load(log.repository()).path(CLUSTERS).path(log.cluster());
         if (!entry.path(ENABLED).isBoolean()) {
             return log.live().isPresent() ? ON : UNUSED;
         }
@@ -51,7 +51,7 @@ public enum RecorderSwitch {
     public static void switchOff(ChangeLog log) {
         ObjectNode entry = Json.object().put(ENABLED, false);
         log.storedUpTo().ifPresent(end -> entry.put(STORED_UP_TO, end.time().toEpochMilli()));
-        save(log.catalog().repository(), log.cluster(), entry);
+        save(log.repository(), log.cluster(), entry);
     }
 
     private static void save(Repository repository, String cluster, ObjectNode entry) {

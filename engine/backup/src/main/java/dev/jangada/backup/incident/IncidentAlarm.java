@@ -1,11 +1,14 @@
 package dev.jangada.backup.incident;
 
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Detects incidents in the changes of one timeline while they are recorded. Not thread-safe. */
@@ -46,9 +49,22 @@ public final class IncidentAlarm {
         for (Timeline stored : log.timeline(timeline).stream().toList()) {
             Instant end = stored.last().time();
             reportedUpTo = end.minus(MAX_UNREPORTED_AGE);
-            new TimelineReader(end.minus(LogScanner.LEAD_TIME), detector::accept).read(log, stored);
+            new TimelineReader(end.minus(LogScanner.LEAD_TIME), detector::accept, Optional.of(detector::counted))
+                    .read(log, stored);
             storedRevision = stored.last().revision();
         }
+    }
+
+    /**
+     * Counts the objects of a backup of this timeline, which the rules about most of a namespace need. Only the result uses this alarm, so
+     * the slow part can run on another thread.
+     *
+     * @return passes the counts to the alarm
+     * @throws Problem if the repository cannot be read
+     */
+    public Runnable count(Backups backups, BaseBackup base) {
+        Optional<ObjectCounts.Counted> counted = ObjectCounts.in(backups, base);
+        return () -> counted.ifPresent(detector::counted);
     }
 
     /** Reads the next change, unless {@link #resume} has. */

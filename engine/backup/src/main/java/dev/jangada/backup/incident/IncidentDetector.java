@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds mass deletions in the changes of one timeline, in bounded memory. It decides from the changes and their times alone, so the live
+ * Finds mass deletions in the changes of one timeline, in bounded memory. It decides from the changes, their times and the {@link ObjectCounts} alone, so the live
  * stream and the stored log give the same incidents. The rules are in {@code docs/design/incidents.md}. Not thread-safe.
  */
 final class IncidentDetector {
@@ -21,6 +21,8 @@ final class IncidentDetector {
     private final ObjectLocator names = new ObjectLocator();
     private final WrittenObjects written = new WrittenObjects();
     private final RecentDeletions recent = new RecentDeletions();
+    private final ObjectCounts counts = new ObjectCounts();
+    private final NamespaceLosses losses = new NamespaceLosses(counts);
 
     /** Oldest first. Only the last one can be unreported. */
     private final List<IncidentDraft> open = new ArrayList<>();
@@ -38,6 +40,14 @@ final class IncidentDetector {
         this.ended = ended;
     }
 
+    /** States how many objects the namespaces had at a revision, which may be a little before or after the last change. */
+    void counted(ObjectCounts.Counted counted) {
+        counted.counts()
+                .keySet()
+                .removeIf(group -> exclusions.excludesKindOf(new ObjectName(group.resource(), group.namespace(), "")));
+        counts.reset(counted);
+    }
+
     /** Reads the next change, and returns its object unless that is an Event, a Lease or the like. */
     Optional<ObjectName> accept(Change change) {
         advanceTo(change.time());
@@ -49,6 +59,7 @@ final class IncidentDetector {
     private void accept(ObjectName object, Change change) {
         if (change.version() == 1) {
             written.created(object);
+            losses.created(object, change.time());
         }
         if (RoutineObjects.isInEveryNamespace(object)) {
             // This confirms that an encrypted update of the namespace has marked it.
@@ -64,6 +75,9 @@ final class IncidentDetector {
         } else if (change.deleted()) {
             removed(object, change);
         } else {
+            if (change.version() == 1) {
+                counts.add(object, change.revision(), 1);
+            }
             written.put(object, change).ifPresent(known -> deleted(deletion(object, change, known), known));
         }
     }
@@ -81,6 +95,7 @@ final class IncidentDetector {
     }
 
     private void deleted(Deletion deletion, Known known) {
+        counts.add(deletion.object(), deletion.revision(), -1);
         if (deletion.object().isContainer()) {
             containerMarked(deletion);
             return;
@@ -93,7 +108,10 @@ final class IncidentDetector {
             draft.get().add(deletion);
         } else if (!known.hasOwner()) {
             List<Deletion> mass = recent.add(deletion);
-            if (!mass.isEmpty()) {
+            if (mass.isEmpty()) {
+                losses.add(deletion);
+            } else {
+                losses.removeAll(mass);
                 IncidentDraft unreported = unreported(deletion);
                 unreported.addMassDeletion(mass);
                 beginAtSuspect(unreported, deletion.object().itsNamespace(), deletion.time());
@@ -105,7 +123,9 @@ final class IncidentDetector {
     private void containerMarked(Deletion deletion) {
         IncidentDraft draft = unreported(deletion);
         draft.addContainer(deletion);
-        recent.takeLeadingTo(deletion).forEach(draft::add);
+        List<Deletion> leading = recent.takeLeadingTo(deletion);
+        losses.removeAll(leading);
+        leading.forEach(draft::add);
         beginAtSuspect(draft, deletion.object(), deletion.time());
     }
 
@@ -126,6 +146,15 @@ final class IncidentDetector {
 
     /** States that all changes before a time were read. */
     void advanceTo(Instant now) {
+        List<Deletion> lost = losses.take(now);
+        if (!lost.isEmpty()) {
+            recent.removeAll(lost);
+            // They have settled already, so nothing joins them before the report.
+            var draft = new IncidentDraft(timeline, lost.getLast());
+            draft.addMassDeletion(lost);
+            reported.accept(draft.report());
+            open.addFirst(draft);
+        }
         for (var drafts = open.iterator(); drafts.hasNext(); ) {
             IncidentDraft draft = drafts.next();
             if (!draft.isReported() && draft.isDue(now)) {

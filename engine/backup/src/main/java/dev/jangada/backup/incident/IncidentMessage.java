@@ -21,5 +21,6 @@ public enum IncidentMessage implements Message {
     NOTIFICATION_REMARK,
     NOTIFICATION_ADVICE,
     NOT_RESUMED,
-    DETECTED
+    DETECTED,
+    NOT_COUNTED
 }

@@ -23,7 +23,7 @@ public record LastGoodMoment(String source, Instant time, TimeError timeError) {
      * @throws dev.jangada.problem.Problem if the repository cannot be read
      */
     public static Map<String, LastGoodMoment> ofNamespaces(ChangeLog log, Instant since) {
-        LogSummary summary = new LogScanner(Exclusions.NONE).scan(log, since);
+        LogSummary summary = new LogScanner(Exclusions.NONE, false).scan(log, since);
         var moments = new HashMap<String, LastGoodMoment>();
         for (Incident incident : summary.incidents()) {
             for (String namespace : incident.deletedNamespaces()) {

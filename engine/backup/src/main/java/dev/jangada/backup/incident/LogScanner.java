@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -22,9 +23,20 @@ public final class LogScanner {
     static final Duration LEAD_TIME = Duration.ofMinutes(30);
 
     private final Exclusions exclusions;
+    private final boolean countsObjects;
     private final Map<String, Scan> scans = new HashMap<>();
 
     public LogScanner(Exclusions exclusions) {
+        this(exclusions, true);
+    }
+
+    /**
+     * Creates a scanner.
+     *
+     * @param countsObjects whether a backup is read too; deleted namespaces are found without it
+     */
+    LogScanner(Exclusions exclusions, boolean countsObjects) {
+        this.countsObjects = countsObjects;
         this.exclusions = exclusions;
     }
 
@@ -81,7 +93,8 @@ public final class LogScanner {
             this.reader = new TimelineReader(
                     from,
                     change -> found.accept(change)
-                            .ifPresent(_ -> changes.merge(LogSummary.slotOf(change.time()), 1L, Long::sum)));
+                            .ifPresent(_ -> changes.merge(LogSummary.slotOf(change.time()), 1L, Long::sum)),
+                    countsObjects ? Optional.of(found::counted) : Optional.empty());
         }
 
         void read(ChangeLog log, Timeline timeline, Instant since) {

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 
 /** The deletions of the last minutes that belong to no incident, and the rule for when they become one. */
@@ -46,7 +47,7 @@ final class RecentDeletions {
      * The most deletions that a restore from one moment reverts. Objects that replace each other, such as the runs of a pipeline, never
      * exist together in great numbers; and an earlier deletion does not move the moment to before the other objects were created.
      */
-    private static List<Deletion> restorableTogether(List<Deletion> all) {
+    static List<Deletion> restorableTogether(List<Deletion> all) {
         long[] revisions = all.stream().mapToLong(Deletion::revision).toArray();
         // An object is restorable from just before each deletion between its creation and its own.
         int[] steps = new int[all.size() + 1];
@@ -67,6 +68,11 @@ final class RecentDeletions {
         }
         long first = revisions[best];
         return all.stream().skip(best).filter(each -> each.existedBefore(first)).toList();
+    }
+
+    /** Removes deletions that belong to another incident. */
+    void removeAll(List<Deletion> taken) {
+        deletions.removeAll(new HashSet<>(taken));
     }
 
     /** Removes and returns the deletions in a namespace or CRD that led up to its own without a pause, as those of one command do. */

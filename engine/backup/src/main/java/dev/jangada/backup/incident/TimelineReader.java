@@ -21,12 +21,22 @@ final class TimelineReader {
     private static final Duration DAMAGE_SKIP = Duration.ofMinutes(5);
 
     private final Consumer<Change> sink;
+    private final Optional<Consumer<ObjectCounts.Counted>> counts;
+
+    /** The first revision of the span in which objects were counted. */
+    private long countedSpan = -1;
+
     private long revision;
     private Instant time;
     private Optional<Problem> damage = Optional.empty();
 
-    /** Creates a reader that begins at a time. */
-    TimelineReader(Instant from, Consumer<Change> sink) {
+    /**
+     * Creates a reader that begins at a time.
+     *
+     * @param counts gets the counts of objects before the changes of each span, or as soon as the span has a backup
+     */
+    TimelineReader(Instant from, Consumer<Change> sink, Optional<Consumer<ObjectCounts.Counted>> counts) {
+        this.counts = counts;
         this.time = from;
         this.sink = sink;
     }
@@ -50,6 +60,7 @@ final class TimelineReader {
                     if (mustSeek && time.isAfter(span.from())) {
                         after = Math.max(after, revisionAt(log, timeline));
                     }
+                    count(log, timeline, span, after);
                     read(log, timeline, after, span.last());
                 } catch (Problem problem) {
                     if (problem.exitCode() != ExitCode.CORRUPT) {
@@ -65,6 +76,15 @@ final class TimelineReader {
                     mustSeek = true;
                 }
             }
+        }
+    }
+
+    private void count(ChangeLog log, Timeline timeline, Span span, long after) {
+        if (counts.isPresent() && countedSpan != span.after()) {
+            ObjectCounts.at(log, timeline, span, after).ifPresent(counted -> {
+                counts.get().accept(counted);
+                countedSpan = span.after();
+            });
         }
     }
 

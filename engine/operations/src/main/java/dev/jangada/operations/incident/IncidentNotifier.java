@@ -1,7 +1,11 @@
 package dev.jangada.operations.incident;
 
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.Timeline;
+import dev.jangada.backup.create.CreatedBackup;
+import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.incident.IncidentAlarm;
 import dev.jangada.backup.incident.IncidentMessage;
@@ -41,7 +45,7 @@ public final class IncidentNotifier implements RecorderListener {
     /**
      * Creates a listener.
      *
-     * @param log opens the stored log; called once, when the first watch starts
+     * @param log opens the stored log; called when the first watch starts, and after each backup
      */
     public IncidentNotifier(Cluster cluster, Supplier<ChangeLog> log, Notifier notifier) {
         this.cluster = cluster;
@@ -81,6 +85,29 @@ public final class IncidentNotifier implements RecorderListener {
         } catch (Problem problem) {
             cluster.notices().warn(IncidentMessage.NOT_RESUMED, problem);
             return Optional.empty();
+        }
+    }
+
+    /** The recorder takes a backup whenever a timeline begins or has a gap, which is when the counts of objects are unknown. */
+    @Override
+    public void backedUp(CreatedBackup created) {
+        IncidentAlarm current;
+        synchronized (this) {
+            current = alarm;
+        }
+        Optional<EtcdSnapshotInfo> etcd = created.manifest().etcd();
+        if (current == null || etcd.isEmpty()) {
+            return;
+        }
+        try {
+            Runnable counts = current.count(
+                    new Backups(log.get().repository()),
+                    new BaseBackup(created.backup(), etcd.get().revision()));
+            synchronized (this) {
+                counts.run();
+            }
+        } catch (Problem problem) {
+            cluster.notices().warn(IncidentMessage.NOT_COUNTED, problem);
         }
     }
 
