@@ -1,5 +1,7 @@
 package dev.jangada.cli.config;
 
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.repository.NewRepository;
 import dev.jangada.cli.terminal.KeyValueList;
@@ -7,11 +9,13 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.table.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,7 +52,18 @@ record BackupSetup(Jangada jangada, RepositoryOpener opener, Map<Setting, String
             if (passphraseFile().filter(Files::notExists).isPresent()) {
                 throw new Problem(problem, ExitCode.REFUSED, ConfigMessage.SETUP_NEEDS_PASSPHRASE, opener.location());
             }
-            opener.open().close();
+            try (Repository repository = opener.open()) {
+                List<String> names = new Backups(repository)
+                        .list(Optional.empty()).stream()
+                                .map(Backup::cluster)
+                                .distinct()
+                                .sorted()
+                                .toList();
+                String name = values.getOrDefault(Setting.CLUSTER_NAME, "");
+                if (!names.isEmpty() && !names.contains(name)) {
+                    jangada.terminal().note(ConfigMessage.SETUP_OTHER_NAMES, name, String.join(", ", names));
+                }
+            }
             return Optional.empty();
         }
     }

@@ -30,5 +30,7 @@ public enum ConfigMessage implements Message {
     SETUP_RULES,
     SETUP_NO_RULES,
     SETUP_SAME_DISK,
-    SETUP_NEXT
+    SETUP_NEXT,
+    INIT_NEEDS_NAME,
+    SETUP_OTHER_NAMES
 }

@@ -3,12 +3,14 @@ package dev.jangada.cli.config;
 import dev.jangada.files.UserText;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import dev.jangada.settings.table.Setting;
 import dev.jangada.settings.yaml.MalformedYamlException;
 import dev.jangada.settings.yaml.YamlReader;
 import dev.jangada.settings.yaml.YamlValue;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +18,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings that can be detected on this machine: its kubeconfig, and etcd on a control plane host. */
@@ -26,6 +29,12 @@ final class DetectedSettings {
 
     /** The size of the largest kubeconfig that is read. */
     private static final int MOST_BYTES = 64 << 20;
+
+    /** Addresses that lead to a different cluster on each machine: loopback, and Kubespray's local load balancer. */
+    private static final Pattern LOCAL_HOST =
+            Pattern.compile("127\\..*|localhost|\\[::1]|lb-apiserver\\.kubernetes\\.local");
+
+    private static final Pattern SERVER = Pattern.compile("https?://(\\[[^]]+]|[^:/]+)");
 
     private final Path root;
     private final Path home;
@@ -63,6 +72,40 @@ final class DetectedSettings {
     Map<Setting, String> detectKubeconfig(Optional<String> kubeconfig, Optional<String> context) {
         kubeconfig(kubeconfig, context, true);
         return found;
+    }
+
+    /** Whether it is the context that kubeadm or Kubespray gives every cluster. */
+    static boolean isInstallerDefault(String context) {
+        return context.matches("kubernetes-admin@(kubernetes|cluster\\.local)");
+    }
+
+    /** A name for the detected context that other clusters do not have: the host of its API server, or else a hash of its CA. */
+    Optional<String> uniqueName(Map<Setting, String> detected) {
+        Optional<YamlValue> kubeconfig = Optional.ofNullable(detected.get(Setting.CLUSTER_KUBECONFIG))
+                .flatMap(file -> read(file.startsWith("~/") ? home.resolve(file.substring(2)) : Path.of(file)));
+        Optional<YamlValue> cluster =
+                kubeconfig.flatMap(file -> entry(file, "context", detected.getOrDefault(Setting.CLUSTER_CONTEXT, ""))
+                        .flatMap(context -> text(context, "cluster"))
+                        .flatMap(name -> entry(file, "cluster", name)));
+        return cluster.flatMap(found -> text(found, "server"))
+                .flatMap(server -> SERVER.matcher(server).results().findFirst())
+                .map(match -> match.group(1))
+                .filter(host -> !LOCAL_HOST.matcher(host).matches())
+                .map(host -> host.replaceAll("[\\[\\]]", "").replace(':', '-'))
+                .or(() -> cluster.flatMap(found -> text(found, "certificate-authority-data"))
+                        .map(authority -> "kubernetes-"
+                                + Id.of(authority.getBytes(StandardCharsets.UTF_8))
+                                        .brief()));
+    }
+
+    /** The content of a named context or cluster. */
+    private static Optional<YamlValue> entry(YamlValue kubeconfig, String kind, String name) {
+        return field(kubeconfig, kind + "s").orElse(null) instanceof YamlValue.Items entries
+                ? entries.items().stream()
+                        .filter(entry -> text(entry, "name").equals(Optional.of(name)))
+                        .findFirst()
+                        .flatMap(entry -> field(entry, kind))
+                : Optional.empty();
     }
 
     private void kubeconfig(Optional<String> named, Optional<String> context, boolean mustExist) {

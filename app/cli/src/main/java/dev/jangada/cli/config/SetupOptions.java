@@ -75,6 +75,10 @@ final class SetupOptions {
                 throw new Problem(
                         ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--password-file", "--repository");
             }
+            // Without a name, backups are stored under the context.
+            if (DetectedSettings.isInstallerDefault(values.getOrDefault(Setting.CLUSTER_CONTEXT, ""))) {
+                uniqueName(jangada, values).ifPresent(name -> values.putIfAbsent(Setting.CLUSTER_NAME, name));
+            }
             return values;
         }
         if (Stream.of(Setting.CLUSTER_CONTEXT, Setting.CLUSTER_INVENTORY).noneMatch(values::containsKey)) {
@@ -84,7 +88,7 @@ final class SetupOptions {
                             ? ConfigMessage.INIT_NO_MEMBER_CONTEXT
                             : ConfigMessage.INIT_NO_CLUSTER);
         }
-        // Without a name, backups are stored under the context, too.
+
         String name = values.computeIfAbsent(
                 Setting.CLUSTER_NAME,
                 _ -> inventoryDirectory()
@@ -92,7 +96,7 @@ final class SetupOptions {
                         .map(directory -> directory.endsWith("inventory") ? directory.getParent() : directory)
                         .map(Path::getFileName)
                         .map(Path::toString)
-                        .orElseGet(() -> values.getOrDefault(Setting.CLUSTER_CONTEXT, "cluster"))
+                        .orElseGet(() -> nameOfContext(jangada, values))
                         .replaceAll("\\s+", "-"));
         values.put(
                 Setting.REPOSITORY_URL,
@@ -102,6 +106,19 @@ final class SetupOptions {
                         : url);
         passphraseFile(jangada, name).ifPresent(file -> values.put(Setting.REPOSITORY_PASSWORD_FILE, absolute(file)));
         return values;
+    }
+
+    /** The name also names the passphrase file and the timer, so two clusters must not get the same one. */
+    private static String nameOfContext(Jangada jangada, Map<Setting, String> values) {
+        String context = values.getOrDefault(Setting.CLUSTER_CONTEXT, "cluster");
+        return DetectedSettings.isInstallerDefault(context)
+                ? uniqueName(jangada, values)
+                        .orElseThrow(() -> new Problem(ExitCode.USAGE, ConfigMessage.INIT_NEEDS_NAME, context))
+                : context;
+    }
+
+    private static Optional<String> uniqueName(Jangada jangada, Map<Setting, String> values) {
+        return new DetectedSettings(Path.of("/"), jangada.folders().home()).uniqueName(values);
     }
 
     /** Not beside the settings, which are often under version control or beside the repository. */

@@ -31,6 +31,25 @@ class DetectedSettingsTest {
         assertThat(look()).isEmpty();
     }
 
+    private Optional<String> nameOf(String server, String authority) throws IOException {
+        write("home/.kube/config", """
+   current-context: kubernetes-admin@kubernetes
+   contexts: [{name: kubernetes-admin@kubernetes, context: {cluster: kubernetes}}]
+   clusters: [{name: kubernetes, cluster: {server: "%s", certificate-authority-data: "%s"}}]
+   """.formatted(server, authority));
+        return new DetectedSettings(root, root.resolve("home")).uniqueName(look());
+    }
+
+    @Test
+    void clustersWithTheDefaultContextGetDifferentNames() throws IOException {
+        assertThat(nameOf("https://k8s.example.org:6443", "YQ==")).contains("k8s.example.org");
+        assertThat(nameOf("https://[fd00::1]:6443", "YQ==")).contains("fd00--1");
+        assertThat(nameOf("https://127.0.0.1:6443", "YQ=="))
+                .isPresent()
+                .isNotEqualTo(nameOf("https://127.0.0.1:6443", "Yg=="));
+        assertThat(nameOf("https://localhost:6443", "")).isEmpty();
+    }
+
     @Test
     void aHostOfKubeadm() throws IOException {
         Path admin = write("etc/kubernetes/admin.conf", "current-context: kubernetes-admin@kubernetes\n");
