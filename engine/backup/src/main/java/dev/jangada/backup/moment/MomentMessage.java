@@ -18,5 +18,7 @@ public enum MomentMessage implements Message {
     CHANGES_UNREADABLE,
     HISTORY_GAP,
     APPROXIMATE_TIME,
-    EXPIRED
+    EXPIRED,
+    OTHER_BASE_USED,
+    USE_OTHER_BASE
 }

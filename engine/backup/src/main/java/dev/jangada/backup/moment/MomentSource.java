@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeStream;
 import dev.jangada.backup.format.BackedUpKind;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.read.BackupSource;
 import dev.jangada.backup.read.EtcdReadOptions;
@@ -41,6 +42,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +155,29 @@ public final class MomentSource implements ObjectSource {
         return new MomentKind(kind, moment, backup, changes);
     }
 
+    /**
+     * Some objects may have been passed on when damage is found, so the reading is not repeated with another backup. The error names one
+     * for which a trial succeeds.
+     */
+    private <T> T reading(ResourceKind kind, Function<MomentKind, T> reader, Function<MomentKind, T> trial) {
+        try {
+            return reader.apply(objectsOf(kind));
+        } catch (Problem damage) {
+            throw IntactBase.instead(decoding.backups(), moment, damage, Backup::hasAllObjects, other -> {
+                        var _ = trial.apply(new MomentSource(decoding.backups(), other, decoding.options(), _ -> {})
+                                .objectsOf(kind));
+                        return new Problem(
+                                damage,
+                                ExitCode.CORRUPT,
+                                MomentMessage.USE_OTHER_BASE,
+                                backup.backup().sourceName(),
+                                other.sourceName(),
+                                damage);
+                    })
+                    .orElse(damage);
+        }
+    }
+
     private void warnIfStoredElsewhere(BackedUpKind stored) {
         ResourceKind kind = stored.kind();
         boolean isEvent = kind.groupKind().equals(EVENT);
@@ -226,18 +251,22 @@ public final class MomentSource implements ObjectSource {
 
     @Override
     public ReadResult read(ResourceKind kind, Selection selection, ObjectSink sink) {
-        return objectsOf(kind).read(selection, sink);
+        return reading(kind, objects -> objects.read(selection, sink), objects -> objects.read(selection, _ -> {}));
     }
 
     /** {@inheritDoc} It costs what it does in the backup, and the changed objects on the way. */
     @Override
     public ReadResult readInOrder(ResourceKind kind, Selection selection, NamespacedName after, ObjectSink sink) {
-        return objectsOf(kind).readInOrder(selection, after, sink);
+        return reading(
+                kind,
+                objects -> objects.readInOrder(selection, after, sink),
+                objects -> objects.read(selection, _ -> {}));
     }
 
     @Override
     public Optional<KubeObject> get(ResourceKind kind, String namespace, String name) {
-        return objectsOf(kind).get(new NamespacedName(namespace, name));
+        Function<MomentKind, Optional<KubeObject>> get = objects -> objects.get(new NamespacedName(namespace, name));
+        return reading(kind, get, get);
     }
 
     @Override

@@ -7,17 +7,20 @@ import dev.jangada.backup.export.Export;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
 import dev.jangada.backup.replay.ReplayedSnapshot;
 import dev.jangada.etcd.storage.EtcdFile;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** The etcd data that a name such as {@code backup:ID} or {@code backup:@14:32:05} means. The repository stays open while it is used. */
@@ -29,6 +32,7 @@ public final class StoredEtcdData implements AutoCloseable {
     private final Optional<Moment> moment;
     private final long revision;
     private final Path workFolder;
+    private final Notices notices;
 
     private StoredEtcdData(Cluster cluster, Backups backups, SourceName.StoredBackup name, Optional<Moment> moment) {
         this.backups = backups;
@@ -41,6 +45,7 @@ public final class StoredEtcdData implements AutoCloseable {
         this.revision =
                 moment.map(Moment::revision).orElseGet(() -> name.revision().orElse(snapshot.revision()));
         this.workFolder = cluster.workFolder();
+        this.notices = cluster.notices();
     }
 
     /**
@@ -120,9 +125,9 @@ public final class StoredEtcdData implements AutoCloseable {
      * @throws Problem if something is damaged, or the file cannot be written
      */
     public long export(Path file) {
-        return moment.filter(Moment::hasChanges)
-                .map(later -> Export.etcd(() -> replay(later), file))
-                .orElseGet(() -> new Export(backups.repository(), backup).etcd(file));
+        return read(
+                later -> Export.etcd(() -> replay(later), file),
+                base -> new Export(backups.repository(), base).etcd(file));
     }
 
     /**
@@ -131,15 +136,30 @@ public final class StoredEtcdData implements AutoCloseable {
      * @throws Problem if something is damaged, or the disk is full
      */
     public EtcdFile open() {
-        return EtcdFile.of(moment.filter(Moment::hasChanges)
-                .map(later -> replay(later).database())
-                .orElseGet(() -> BackupEtcdSnapshot.of(backups.repository(), backup)
+        return EtcdFile.of(read(
+                later -> replay(later).database(),
+                base -> BackupEtcdSnapshot.of(backups.repository(), base)
                         .extract(workFolder)
                         .intoDatabase()));
     }
 
+    private <T> T read(Function<Moment, T> withChanges, Function<Backup, T> unchanged) {
+        if (moment.isEmpty()) {
+            return unchanged.apply(backup);
+        }
+        return IntactBase.read(
+                backups,
+                moment.get(),
+                _ -> true,
+                intact -> intact.hasChanges()
+                        ? withChanges.apply(intact)
+                        : unchanged.apply(intact.base().backup()),
+                notices::warn);
+    }
+
     private ReplayedSnapshot replay(Moment later) {
-        return ReplayedSnapshot.of(backups.repository(), backup, later.changes(ChangeFilter.ALL), revision, workFolder);
+        return ReplayedSnapshot.of(
+                backups.repository(), later.base().backup(), later.changes(ChangeFilter.ALL), revision, workFolder);
     }
 
     @Override

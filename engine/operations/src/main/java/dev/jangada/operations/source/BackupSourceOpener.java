@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.moment.MomentSource;
 import dev.jangada.backup.read.BackupSource;
@@ -78,7 +79,12 @@ final class BackupSourceOpener {
     private ObjectSource objects(SharedRepository.Lease repository, Backups backups, Moment moment) {
         Backup backup = moment.base().backup();
         warnIfPartial(backup);
-        var source = new MomentSource(backups, moment, cluster.etcdReadOptions(), notices::warn);
+        MomentSource source = IntactBase.read(
+                backups,
+                moment,
+                Backup::hasAllObjects,
+                intact -> new MomentSource(backups, intact, cluster.etcdReadOptions(), notices::warn),
+                notices::warn);
         warnIfLimited(backup, source.manifest());
         return ChosenMoment.of(moment)
                 .label(new BackupObjects(
