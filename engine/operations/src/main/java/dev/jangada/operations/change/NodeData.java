@@ -14,8 +14,8 @@ import dev.jangada.volumes.store.VolumeRun;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param unknown why the PVs could not be listed; then there may be others
  * @param isDestroyed whether the nodes leave the cluster, which loses that data
  */
-record NodeData(SortedSet<VolumeName> claims, Optional<Problem> unknown, boolean isDestroyed) {
+record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, boolean isDestroyed) {
     private static final int MAX_NAMED = 20;
 
     /** Asks the control plane. */
@@ -130,7 +130,7 @@ record NodeData(SortedSet<VolumeName> claims, Optional<Problem> unknown, boolean
         return warnings;
     }
 
-    private static String names(SortedSet<VolumeName> claims) {
+    private static String names(NavigableSet<VolumeName> claims) {
         return claims.stream()
                 .limit(MAX_NAMED)
                 .map(VolumeName::toString)

@@ -191,10 +191,13 @@ public final class ForgetBackups {
                     backup.id().brief(),
                     backup.cluster(),
                     own.get(),
-                    cluster.hints()
-                            .command("jangada", "backup", "forget", backup.id().brief(), "--all-clusters"));
+                    shellWord(backup.cluster()));
         }
         return backup;
+    }
+
+    private static String shellWord(String text) {
+        return text.matches("[\\w./:=,@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {

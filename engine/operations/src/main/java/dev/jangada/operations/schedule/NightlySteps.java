@@ -147,7 +147,7 @@ final class NightlySteps implements AutoCloseable {
     }
 
     /** Does some work again after a prune, if the disk is full and no step has pruned yet. Backups are never removed for that. */
-    private Done pruningIfFull(Supplier<Done> work) {
+    Done pruningIfFull(Supplier<Done> work) {
         try {
             return work.get();
         } catch (Problem full) {

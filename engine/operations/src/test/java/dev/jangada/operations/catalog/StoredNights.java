@@ -82,7 +82,7 @@ public final class StoredNights implements AutoCloseable {
         this.repository = Repository.init(watched(new LocalBackend(root)), "senha".toCharArray(), options)
                 .repository();
         Map<String, String> environment = Map.of(
-                "HOME", directory.toString(), "JANGADA_REPOSITORY", root.toString(), "JANGADA_PASSPHRASE", "senha");
+                "HOME", directory.toString(), "JANGADA_REPOSITORY", root.toString(), "JANGADA_PASSWORD", "senha");
         var user = new FakeUser();
         var setup = new UserSetup(
                 environment,

@@ -1,0 +1,45 @@
+package dev.jangada.operations.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.schedule.ScheduledRun.Done;
+import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.messages.RepositoryMessage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FullDiskTest {
+    @Test
+    void aFullDiskFreesForgottenVolumeDataToo(@TempDir Path directory) {
+        try (var stored = new StoredNights(directory, "")) {
+            stored.backUpWith(0, "db");
+            stored.backUpWith(1, "db");
+            Repository volumes = stored.repository().nested().orElseThrow();
+            var _ = volumes.forget(List.of(stored.volume("db@0").id()));
+            long full = volumes.packBytes();
+            var request = new NightlyRun.Request(
+                    Locale.ENGLISH, Optional.empty(), stored.cluster().clock());
+
+            try (var steps = new NightlySteps(stored.cluster(), StoredNights.CLUSTER, request, _ -> {})) {
+                Done done = steps.pruningIfFull(() -> {
+                    if (volumes.packBytes() >= full) {
+                        throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, "repository");
+                    }
+                    return Done.complete(Map.of("objects", 1L));
+                });
+
+                assertThat(done.numbers()).containsEntry("objects", 1L);
+            }
+            assertThat(volumes.check(PackSelection.all()).isIntact()).isTrue();
+        }
+    }
+}
