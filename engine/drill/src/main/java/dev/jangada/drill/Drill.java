@@ -158,10 +158,12 @@ public final class Drill implements AutoCloseable {
             results.add(CheckResult.failed(
                     Check.ETCD, DrillMessage.HASH_DIFFERS, name, Long.toString(hash.hash()), Long.toString(expected)));
         }
+        results.add(CheckResult.notChecked(Check.ETCD, DrillMessage.ETCD_FLAGS));
         return true;
     }
 
     private boolean startApiServer(DrillInput backup, DrillControlPlane started, ObjectsCheck check) {
+        List<DrillControlPlane.Trial> trials = started.loadConfigurations(backup.nodes());
         Optional<ServerExit> exit = started.restartApiServer(started.apiServer(), started.flags());
         if (exit.filter(ServerExit::isCausedByData).isPresent() && check.needsKms()) {
             throw new Problem(
@@ -180,7 +182,29 @@ public final class Drill implements AutoCloseable {
         otherVersion(backup, started.apiServer())
                 .ifPresent(version -> results.add(
                         CheckResult.notChecked(Check.API_SERVER, DrillMessage.VERSION_NOT_TESTED, version)));
+        trials.forEach(trial -> results.add(judge(backup, started, trial)));
+        results.add(CheckResult.notChecked(
+                Check.API_SERVER, DrillMessage.FLAGS_CHANGED, String.join(", ", started.changedFlags())));
         return true;
+    }
+
+    /** What another minor version refuses, or a server that the machine has stopped, says nothing about the configuration. */
+    private static CheckResult judge(DrillInput backup, DrillControlPlane started, DrillControlPlane.Trial trial) {
+        String server = started.name(Program.API_SERVER);
+        String node = trial.node().name();
+        if (trial.exit().isEmpty()) {
+            return CheckResult.passed(Check.API_SERVER, DrillMessage.CONFIGURATION_LOADED, server, node);
+        }
+        ServerExit exit = trial.exit().get();
+        boolean isSameVersion = otherVersion(backup, started.apiServer()).isEmpty()
+                && trial.node()
+                        .imageVersion()
+                        .map(Drill::minor)
+                        .equals(started.node().imageVersion().map(Drill::minor));
+        return exit.isRefusal() && isSameVersion
+                ? CheckResult.failed(Check.API_SERVER, DrillMessage.START_FAILED, server, node, exit.reason())
+                : CheckResult.notChecked(
+                        Check.API_SERVER, DrillMessage.CONFIGURATION_NOT_LOADED, server, node, exit.reason());
     }
 
     /** An exit is a finding only if a recovery would see it too. */

@@ -20,4 +20,8 @@ public enum DrillMessage implements Message {
     OTHER_VERSION,
     VERSION_NOT_TESTED,
     WORKLOADS,
+    CONFIGURATION_LOADED,
+    CONFIGURATION_NOT_LOADED,
+    FLAGS_CHANGED,
+    ETCD_FLAGS
 }

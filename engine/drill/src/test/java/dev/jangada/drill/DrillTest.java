@@ -73,6 +73,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DrillTest {
 
     private static final String ENCRYPTION = "/etc/kubernetes/encryption.yaml";
+    private static final String AUDIT_POLICY = "/etc/kubernetes/audit.yaml";
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
     private static final String OTHER_KEY = "ZmVkY2JhOTg3NjU0MzIxMGZlZGNiYTk4NzY1NDMyMTA=";
     private static final String WITH_KEYS = "--encryption-provider-config=" + ENCRYPTION;
@@ -143,13 +144,39 @@ final class DrillTest {
                 authorizers:
                 - type: Webhook
                   name: policy
-                  webhook: {connectionInfo: {type: KubeConfigFile, kubeConfigFile: /etc/kubernetes/webhook.conf}}
+                  webhook:
+                    timeout: 3s
+                    subjectAccessReviewVersion: v1
+                    failurePolicy: Deny
+                    connectionInfo: {type: KubeConfigFile, kubeConfigFile: /etc/kubernetes/webhook.conf}
                 - {type: RBAC, name: rbac}
                 """);
+        lab.node().write("/etc/kubernetes/webhook.conf", """
+                clusters: [{name: a, cluster: {server: "%s", certificate-authority: webhook-ca.crt}}]
+                users: [{name: a, user: {client-key: webhook.key}}]
+                contexts: [{name: a, context: {cluster: a, user: a}}]
+                current-context: a
+                """.formatted(listenerUrl));
         lab.node()
                 .write(
-                        "/etc/kubernetes/webhook.conf",
-                        "clusters: [{name: a, cluster: {server: '%s'}}]".formatted(listenerUrl));
+                        "/etc/kubernetes/webhook-ca.crt",
+                        cluster.authority().self().certificatePem());
+        lab.node()
+                .write(
+                        "/etc/kubernetes/webhook.key",
+                        cluster.authority().client("webhook").keyPem());
+        lab.node().write(AUDIT_POLICY, auditPolicy("v1"));
+        lab.node()
+                .write(
+                        "/etc/kubernetes/tracing.yaml",
+                        "apiVersion: apiserver.config.k8s.io/v1beta1\nkind: TracingConfiguration\n");
+        lab.node().write("/etc/kubernetes/egress.yaml", """
+                apiVersion: apiserver.k8s.io/v1beta1
+                kind: EgressSelectorConfiguration
+                egressSelections:
+                - {name: cluster, connection: {proxyProtocol: GRPC, transport: {uds: {udsName: /nonexistent/proxy.sock}}}}
+                - {name: etcd, connection: {proxyProtocol: GRPC, transport: {uds: {udsName: /nonexistent/proxy.sock}}}}
+                """);
         lab.node().write("/etc/kubernetes/admission.yaml", """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: AdmissionConfiguration
@@ -167,6 +194,13 @@ final class DrillTest {
                         "--token-auth-file=/opt/auth/tokens.csv",
                         "--etcd-servers=" + cluster.etcd().endpoint(),
                         "--authorization-mode=",
+                        "--audit-policy-file=" + AUDIT_POLICY,
+                        "--audit-log-path=/var/log/kubernetes/audit.log",
+                        "--audit-webhook-config-file=/etc/kubernetes/webhook.conf",
+                        "--audit-webhook-mode=blocking-strict",
+                        "--authentication-token-webhook-config-file=/etc/kubernetes/webhook.conf",
+                        "--tracing-config-file=/etc/kubernetes/tracing.yaml",
+                        "--egress-selector-config-file=/etc/kubernetes/egress.yaml",
                         "--authentication-config=/etc/kubernetes/authentication.yaml",
                         "--authorization-config=/etc/kubernetes/authorization.yaml",
                         "--admission-control-config-file=/etc/kubernetes/admission.yaml",
@@ -185,6 +219,7 @@ final class DrillTest {
                             "files-present",
                             "hash-equal",
                             "api-server-started",
+                            "configuration-loaded",
                             "keys-returned",
                             "objects-equal",
                             "decrypted",
@@ -193,7 +228,17 @@ final class DrillTest {
                             "token-accepted",
                             "certificates-valid");
             assertThat(codes(report, State.NOT_CHECKED))
-                    .containsExactly("not-served", "needs-webhook", "no-stored-tokens", "workloads");
+                    .containsExactly(
+                            "etcd-flags",
+                            "flags-changed",
+                            "not-served",
+                            "needs-webhook",
+                            "no-stored-tokens",
+                            "workloads");
+            assertThat(arguments(report, DrillMessage.FLAGS_CHANGED).getFirst())
+                    .asString()
+                    .contains("--audit-policy-file", "--authorization-config", "--etcd-servers", "--tls-cert-file")
+                    .doesNotContain("--token-auth-file", "--encryption-provider-config");
             assertThat(arguments(report, CheckMessage.NOT_SERVED)).containsExactly(1L, "podpresets.settings.k8s.io");
             assertThat(arguments(report, CheckMessage.NEEDS_WEBHOOK)).containsExactly(1L, "widgets.drill.example.com");
             // All but the PodPreset and the Widget, and none of the objects that the API server wrote at its start.
@@ -288,6 +333,40 @@ final class DrillTest {
         }
     }
 
+    /** A running API server does not notice such an edit; its next start does. */
+    @Test
+    void failsIfTheApiServerRefusesAConfigurationThatADrillDoesNotUse() {
+        lab.node().write(AUDIT_POLICY, auditPolicy("v1beta1"));
+        lab.node().writeManifest(WITH_KEYS, "--audit-policy-file=" + AUDIT_POLICY);
+
+        try (Drill drill = lab.drill(lab.backup())) {
+            assertThat(codes(drill.report(), State.FAILED))
+                    .as("%s", drill.report())
+                    .containsExactly("start-failed");
+            assertThat(arguments(drill.report(), DrillMessage.START_FAILED).getLast())
+                    .asString()
+                    .contains("audit.k8s.io/v1beta1");
+            assertThat(codes(drill.report(), State.PASSED))
+                    .as("the drill continues")
+                    .contains("objects-equal");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void failsIfTheApiServerDoesNotKnowAFlagThatADrillOmits() {
+        lab.node().writeManifest(WITH_KEYS, "--logtostderr=true");
+
+        try (Drill drill = lab.drill(lab.backup())) {
+            assertThat(codes(drill.report(), State.FAILED))
+                    .as("%s", drill.report())
+                    .containsExactly("start-failed");
+            assertThat(arguments(drill.report(), DrillMessage.START_FAILED).getLast())
+                    .asString()
+                    .contains("--logtostderr");
+        }
+    }
+
     @Test
     void cannotRunWithoutHostFiles() {
         assertThat(obstacle(lab.backup(true, false), DrillLab.place("kube-apiserver")))
@@ -372,7 +451,8 @@ final class DrillTest {
         try (Drill drill = lab.drill(lab.backup())) {
             assertThat(drill.report().verdict()).as("%s", drill.report()).isEqualTo(Verdict.PASSED);
             assertThat(arguments(drill.report(), CheckMessage.NEEDS_KMS)).containsExactly(1L, "secrets");
-            assertThat(codes(drill.report(), State.PASSED)).contains("decrypted", "written", "token-accepted");
+            assertThat(codes(drill.report(), State.PASSED))
+                    .contains("configuration-loaded", "decrypted", "written", "token-accepted");
         }
     }
 
@@ -490,6 +570,10 @@ final class DrillTest {
                 kind: EncryptionConfiguration
                 resources: [{resources: [secrets], providers: [%s, {identity: {}}]}]
                 """.formatted(providers);
+    }
+
+    private static String auditPolicy(String version) {
+        return "apiVersion: audit.k8s.io/" + version + "\nkind: Policy\nrules: [{level: Metadata}]\n";
     }
 
     private static String aesgcm(String key) {

@@ -53,7 +53,7 @@ final class OldKubernetesDrillTest {
                 assertThat(report.verdict()).as("%s", report).isEqualTo(Verdict.PASSED);
                 assertThat(DrillTest.codes(report, CheckResult.State.NOT_CHECKED))
                         .as("%s", report)
-                        .containsExactly("workloads");
+                        .containsExactly("etcd-flags", "flags-changed", "workloads");
                 assertThat(DrillTest.codes(report, CheckResult.State.PASSED)).contains("stored-tokens-valid");
                 assertThat(report.counts().equal())
                         .isEqualTo(lab.backups().manifest(backup).objects());

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * etcd and the API server of a drill. The caller owns the sandbox. Every {@link Problem} of this class means that the drill could not run.
@@ -151,6 +152,70 @@ public final class DrillControlPlane implements AutoCloseable {
     public Optional<ServerExit> restartApiServer(InstalledProgram program, List<String> arguments) {
         start(program, arguments);
         return await(Program.API_SERVER, () -> failedHealthChecks("/livez"));
+    }
+
+    /**
+     * A start of the API server that only loaded the configuration of a node.
+     *
+     * @param exit empty if the server accepted it
+     */
+    public record Trial(BackedUpNode node, Optional<ServerExit> exit) {}
+
+    /**
+     * Lets the API server load what {@link #flags()} omits, such as the audit policy, and the configuration of the other nodes. It is started once
+     * for each different configuration, which is never in a usual kubeadm cluster. etcd must be running.
+     */
+    public List<Trial> loadConfigurations(List<BackedUpNode> nodes) {
+        var trials = new ArrayList<Trial>();
+        var loaded = new ArrayList<>(List.of(flags));
+        for (BackedUpNode each : nodes.stream().filter(BackedUpNode::hasFlags).toList()) {
+            Optional<ServerExit> exit =
+                    parse(apiServer(), each.flags().stream().map(Flag::toString).toList());
+            DrillFlags complete = DrillFlags.toLoad(each);
+            if (exit.isPresent()) {
+                trials.add(new Trial(each, exit));
+            } else if (loaded.stream().noneMatch(complete::isSameAs)) {
+                loaded.add(complete);
+                trials.add(new Trial(each, load(complete)));
+            }
+        }
+        if (loaded.size() > 1) {
+            flags.files().forEach(sandbox::write);
+        }
+        return trials;
+    }
+
+    private Optional<ServerExit> load(DrillFlags complete) {
+        complete.files().forEach(sandbox::write);
+        // With a prefix of its own, the server neither reads nor changes the restored objects.
+        start(
+                apiServer(),
+                Stream.concat(complete.flags().stream(), Stream.of("--etcd-prefix=/jangada-drill"))
+                        .toList());
+        // It responds only after it has loaded everything. Without its webhooks and plugins, it may never become
+        // healthy.
+        Optional<ServerExit> exit = await(Program.API_SERVER, () -> {
+            try (ApiResponse _ = client.get("/version", ApiClient.ANY, false)) {
+                return Optional.empty();
+            } catch (IOException notYet) {
+                return Optional.of(notYet.toString());
+            }
+        });
+        Objects.requireNonNull(processes.remove(Program.API_SERVER)).stop();
+        return exit;
+    }
+
+    /**
+     * Lets an API server parse flags without starting. It reads none of their files.
+     *
+     * @return empty if it knows them all
+     */
+    public Optional<ServerExit> parse(InstalledProgram program, List<String> arguments) {
+        SandboxProcess process = sandbox.start(
+                program.path(),
+                Stream.concat(arguments.stream(), Stream.of("--version")).toList());
+        int code = process.awaitExit(START_TIMEOUT);
+        return code == 0 ? Optional.empty() : Optional.of(ServerExit.of(Program.API_SERVER, code, process.log()));
     }
 
     /** Waits until the API server is ready, which includes the caches of its admission plugins. */
@@ -305,6 +370,11 @@ public final class DrillControlPlane implements AutoCloseable {
     /** Its flags in the backup, in the same form. */
     public List<String> backupFlags() {
         return node.flags().stream().map(Flag::toString).toList();
+    }
+
+    /** The flags in the backup that {@link #flags()} omits, or that have another value or file there, by name. */
+    public List<String> changedFlags() {
+        return List.copyOf(flags.changedFlags());
     }
 
     /** The differences between the two, and the changes to configuration files, in English. */

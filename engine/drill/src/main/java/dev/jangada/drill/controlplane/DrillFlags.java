@@ -7,11 +7,14 @@ import dev.jangada.drill.sandbox.Sandbox;
 import dev.jangada.hosts.HostPath;
 import dev.jangada.kube.model.Json;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,14 +29,17 @@ final class DrillFlags {
     /** Where the files of the backup are, below the paths that the API server knew. */
     private static final String HOST_FILES = Sandbox.FILES + "/host";
 
-    /** Features that call other servers or write logs, real credentials, and addresses that the sandbox does not have. */
+    /** Real credentials, addresses that the sandbox does not have, and what would change the log or the health checks. */
     private static final Pattern OMITTED = Pattern.compile(String.join(
             "|",
-            "(audit|oidc|authentication-token-webhook|authorization-webhook|proxy-client|kubelet-client|peer|ssh|log)-.*",
-            "(egress-selector|tracing)-config-file",
+            "(proxy-client|kubelet-client|peer|ssh|log)-.*",
             "cloud-config|etcd-servers-overrides|service-account-signing-endpoint|kubelet-certificate-authority",
             "tls-sni-cert-key|cert-dir|debug-socket-path|insecure-bind-address|address",
             "logtostderr|logging-format|livez-grace-period|shutdown-delay-duration"));
+
+    /** Features that call other servers or write logs. The API server can load them, but could not serve a drill with them. */
+    private static final Pattern ONLY_LOADED = Pattern.compile(
+            "(audit|oidc|authentication-token-webhook|authorization-webhook)-.*|(egress-selector|tracing)-config-file");
 
     private static final List<String> WEBHOOK_PLUGINS =
             List.of("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ImagePolicyWebhook");
@@ -42,13 +48,28 @@ final class DrillFlags {
     private final List<Flag> flags = new ArrayList<>();
     private final Map<String, byte[]> files = new LinkedHashMap<>();
     private final List<String> changes = new ArrayList<>();
+    private final Set<String> changedFlags = new TreeSet<>();
+    private final boolean isOnlyLoaded;
 
+    /** The flags with which the API server serves a drill. */
     DrillFlags(BackedUpNode node) {
+        this(node, false);
+    }
+
+    /** The flags with which the API server only shows that it accepts its configuration: no feature that it can load offline is off. */
+    static DrillFlags toLoad(BackedUpNode node) {
+        return new DrillFlags(node, true);
+    }
+
+    private DrillFlags(BackedUpNode node, boolean isOnlyLoaded) {
         this.node = node;
+        this.isOnlyLoaded = isOnlyLoaded;
         Map<String, String> own = ownValues();
         for (Flag flag : node.flags()) {
-            if (OMITTED.matcher(flag.name()).matches() || isInTreeCloudProvider(flag)) {
-                changes.add("omitted --" + flag.name());
+            if (OMITTED.matcher(flag.name()).matches()
+                    || isInTreeCloudProvider(flag)
+                    || (!isOnlyLoaded && ONLY_LOADED.matcher(flag.name()).matches())) {
+                omit(flag, "");
             } else if (!own.containsKey(flag.name())) {
                 keep(flag);
             }
@@ -57,6 +78,9 @@ final class DrillFlags {
             flags.add(new Flag(name, value));
             if (!node.values(name).equals(List.of(value))) {
                 changes.add("set " + flags.getLast());
+                if (!node.values(name).isEmpty()) {
+                    changedFlags.add("--" + name);
+                }
             }
         });
         flags.add(new Flag("service-account-key-file", DrillCredentials.TOKEN_CERTIFICATE));
@@ -80,6 +104,23 @@ final class DrillFlags {
         return changes;
     }
 
+    /** The flags of the backup that are omitted, or have another value or file. */
+    Set<String> changedFlags() {
+        return changedFlags;
+    }
+
+    /** Whether a start with other flags would load the same configuration. */
+    boolean isSameAs(DrillFlags other) {
+        return flags.equals(other.flags)
+                && files.keySet().equals(other.files.keySet())
+                && files.keySet().stream().allMatch(path -> Arrays.equals(files.get(path), other.files.get(path)));
+    }
+
+    private void omit(Flag flag, String reason) {
+        changes.add("omitted --" + flag.name() + reason);
+        changedFlags.add("--" + flag.name());
+    }
+
     private Map<String, String> ownValues() {
         var own = new LinkedHashMap<String, String>();
         own.put("bind-address", "127.0.0.1");
@@ -100,9 +141,19 @@ final class DrillFlags {
         if (node.values("service-account-issuer").isEmpty()) {
             own.put("service-account-issuer", "https://kubernetes.default.svc");
         }
+        if (isOnlyLoaded) {
+            node.value("audit-log-path").ifPresent(_ -> own.put("audit-log-path", Sandbox.DATA + "/audit.log"));
+            // In a blocking mode, the server would not respond.
+            node.value("audit-webhook-mode")
+                    .filter(mode -> mode.startsWith("blocking"))
+                    .ifPresent(_ -> own.put("audit-webhook-mode", "batch"));
+        }
         if (!node.values("authorization-mode").isEmpty()) {
-            String modes = join(items("authorization-mode").filter(mode -> !mode.equals("Webhook")));
+            String modes = join(items("authorization-mode").filter(mode -> isOnlyLoaded || !mode.equals("Webhook")));
             own.put("authorization-mode", modes.isEmpty() ? "RBAC" : modes);
+        }
+        if (isOnlyLoaded && !node.values("admission-control-config-file").isEmpty()) {
+            return own;
         }
         // The old flag lists all plugins, and cannot be combined with the two newer ones.
         String enabling = node.values("admission-control").isEmpty() ? "enable-admission-plugins" : "admission-control";
@@ -136,7 +187,7 @@ final class DrillFlags {
                         .map(BackedUpNode::text)
                         .orElse("")
                         .contains("PRIVATE KEY")) {
-            changes.add("omitted --" + flag.name() + ": its file contains a private key");
+            omit(flag, ": its file contains a private key");
             return;
         }
         if (RequiredFiles.paths(flag).isEmpty()) {
@@ -146,10 +197,69 @@ final class DrillFlags {
         // A missing file is already a finding. The drill continues without it, to find the other faults too.
         String path = BackedUpNode.absolute(flag.value());
         if (!copy(path)) {
-            changes.add("omitted --" + flag.name() + ": its file is not in the backup");
+            omit(flag, ": its file is not in the backup");
             return;
         }
         flags.add(new Flag(flag.name(), HOST_FILES + path));
+        int before = changes.size();
+        if (isOnlyLoaded) {
+            adaptToLoad(flag, path);
+        } else {
+            adaptToServe(flag, path);
+        }
+        if (changes.size() > before) {
+            changedFlags.add("--" + flag.name());
+        }
+    }
+
+    private void adaptToLoad(Flag flag, String path) {
+        switch (flag.name()) {
+            case "authentication-config" ->
+                edit(path, "without anonymous access", config -> config.remove("anonymous"));
+            case "egress-selector-config-file" ->
+                edit(path, "without proxies for etcd or with keys", DrillFlags::connectDirectly);
+            case "admission-control-config-file",
+                    "authorization-config",
+                    "audit-webhook-config-file",
+                    "authentication-token-webhook-config-file",
+                    "authorization-webhook-config-file" -> adaptReferences(path);
+            default -> {}
+        }
+    }
+
+    /** Copies the files that a configuration or kubeconfig names, but not the credentials of its users. */
+    private void adaptReferences(String path) {
+        edit(path, "without credentials, with new paths", config -> {
+            config.path("users").forEach(user -> {
+                if (user.path("user") instanceof ObjectNode credentials) {
+                    credentials.removeAll();
+                }
+            });
+            for (String field : List.of("path", "kubeConfigFile", "certificate-authority")) {
+                for (JsonNode parent : config.findParents(field)) {
+                    String named = parent.path(field).asText("");
+                    if (parent instanceof ObjectNode entry && !named.isEmpty()) {
+                        String reference = HostPath.resolved(path, named);
+                        entry.put(field, HOST_FILES + reference);
+                        if (!files.containsKey(HOST_FILES + reference) && copy(reference)) {
+                            adaptReferences(reference);
+                        }
+                    }
+                }
+            }
+        });
+    }
+
+    private static void connectDirectly(ObjectNode config) {
+        for (JsonNode selection : config.path("egressSelections")) {
+            if (selection instanceof ObjectNode entry
+                    && (entry.path("name").asText().equals("etcd") || entry.findValue("clientKey") != null)) {
+                entry.putObject("connection").put("proxyProtocol", "Direct");
+            }
+        }
+    }
+
+    private void adaptToServe(Flag flag, String path) {
         switch (flag.name()) {
             case "encryption-provider-config" -> edit(path, "without KMS providers", DrillFlags::removeKms);
             case "authentication-config" ->

@@ -3,21 +3,16 @@ package dev.jangada.drill.upgrade;
 import dev.jangada.drill.controlplane.DrillControlPlane;
 import dev.jangada.drill.controlplane.ServerExit;
 import dev.jangada.drill.programs.InstalledProgram;
-import dev.jangada.drill.sandbox.SandboxProcess;
 import dev.jangada.hosts.facts.ExitReason;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Starts the next API server. The server names only the first setting that it refuses, so each is reported and removed until it starts.
  */
 final class NextApiServer {
-
-    private static final Duration PARSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final DrillControlPlane controlPlane;
     private final InstalledProgram program;
@@ -82,13 +77,7 @@ final class NextApiServer {
 
     /** A drill omits flags such as those for OIDC and auditing. With {@code --version}, the server parses them without starting. */
     private String parseBackupFlags() {
-        SandboxProcess process = controlPlane
-                .sandbox()
-                .start(
-                        program.path(),
-                        Stream.concat(backupFlags.stream(), Stream.of("--version"))
-                                .toList());
-        return process.awaitExit(PARSE_TIMEOUT) == 0 ? "" : process.log();
+        return controlPlane.parse(program, backupFlags).map(ServerExit::log).orElse("");
     }
 
     /** Reports and removes the setting that the error in a log names; false if it names none. */

@@ -44,6 +44,47 @@ final class DrillFlagsTest {
                         "--disable-admission-plugins=Priority,MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ImagePolicyWebhook")
                 .noneMatch(flag -> flag.contains(".invalid") || flag.contains("audit"));
         assertThat(flags.changes()).contains("omitted --oidc-issuer-url", "set --authorization-mode=Node,RBAC");
+        assertThat(flags.changedFlags())
+                .containsExactly(
+                        "--audit-log-path",
+                        "--authorization-mode",
+                        "--disable-admission-plugins",
+                        "--enable-admission-plugins",
+                        "--etcd-servers-overrides",
+                        "--oidc-issuer-url");
+    }
+
+    @Test
+    void onlyAConfigurationThatDiffersNeedsAStartOfItsOwn() {
+        var served = new DrillFlags(files.node("--advertise-address=192.0.2.1", "--authorization-mode=Node,RBAC"));
+        assertThat(DrillFlags.toLoad(files.node("--advertise-address=192.0.2.2", "--authorization-mode=Node,RBAC"))
+                        .isSameAs(served))
+                .isTrue();
+
+        String policy = "--audit-policy-file=/etc/kubernetes/audit.yaml";
+        DrillFlags first = DrillFlags.toLoad(
+                files.file("/etc/kubernetes/audit.yaml", "rules: []").node(policy));
+        assertThat(first.isSameAs(new DrillFlags(files.node(policy)))).isFalse();
+        assertThat(first.isSameAs(DrillFlags.toLoad(files.node(policy)))).isTrue();
+        assertThat(first.isSameAs(DrillFlags.toLoad(
+                        files.file("/etc/kubernetes/audit.yaml", "rules: 1").node(policy))))
+                .isFalse();
+    }
+
+    @Test
+    void webhooksAreLoadedWithoutTheirCredentials() {
+        files.file(
+                        "/etc/kubernetes/authorization.yaml",
+                        "authorizers: [{webhook: {connectionInfo: {kubeConfigFile: webhook.conf}}}]")
+                .file("/etc/kubernetes/webhook.conf", "users: [{name: a, user: {token: marked, client-key: key}}]")
+                .file("/etc/kubernetes/key", "marked");
+
+        assertThat(DrillFlags.toLoad(files.node("--authorization-config=/etc/kubernetes/authorization.yaml"))
+                        .files())
+                .containsOnlyKeys(
+                        "/files/host/etc/kubernetes/authorization.yaml", "/files/host/etc/kubernetes/webhook.conf")
+                .allSatisfy((_, content) ->
+                        assertThat(content).asString(StandardCharsets.UTF_8).doesNotContain("marked"));
     }
 
     @Test
@@ -60,6 +101,7 @@ final class DrillFlagsTest {
         files.file("/etc/kubernetes/key", Authority.create("ca").self().keyPem());
 
         assertThat(new DrillFlags(files.node(keyFlags)).files()).isEmpty();
+        assertThat(DrillFlags.toLoad(files.node(keyFlags)).files()).isEmpty();
     }
 
     @Test
