@@ -214,6 +214,17 @@ final class CaptureTest {
     }
 
     @Test
+    void tellsPathsThatAreTooLongFromOtherUnreadableFiles() {
+        String source = lab.newDirectory(
+                "n=$(printf %0250d 0); p=$n/$n/$n/$n/$n/$n/$n/$n; mkdir -p a/$p $p; touch $p/$n; mv $n a/$p");
+
+        CapturedTree result = lab.backup(lab.at(source), Optional.empty()).result();
+
+        assertThat(result.tooLong().count()).isEqualTo(1);
+        assertThat(result.unreadable()).isEqualTo(result.tooLong());
+    }
+
+    @Test
     void countsWhatIsSkippedOrUnreadable() {
         String source = lab.newDirectory("""
                 mkdir lost+found closed mounted; echo 1 >closed/file; echo 2 >private; echo 3 >open; chmod 700 closed private lost+found
@@ -226,6 +237,7 @@ final class CaptureTest {
 
         assertThat(result.skipped().examples()).containsExactly("mounted", "device", "socket");
         assertThat(result.unreadable().examples()).containsExactly("closed", "private");
+        assertThat(result.tooLong()).isEqualTo(PathSample.NONE);
         assertThat(result.changed()).isEqualTo(PathSample.NONE);
         assertThat(result.files()).isOne();
         assertThat(result.fingerprint()).startsWith("@");

@@ -177,7 +177,16 @@ final class RestoreTest {
                             save.apply("{'name':'escaped','type':'file'}").toString()));
                     Node node = Node.directory("data", NodeAttributes.of(0755, Instant.EPOCH), root);
                     return new CapturedTree(
-                            node, "", 0, 0, 0, PathSample.NONE, PathSample.NONE, PathSample.NONE, List.of());
+                            node,
+                            "",
+                            0,
+                            0,
+                            0,
+                            PathSample.NONE,
+                            PathSample.NONE,
+                            PathSample.NONE,
+                            PathSample.NONE,
+                            List.of());
                 })
                 .restore();
     }

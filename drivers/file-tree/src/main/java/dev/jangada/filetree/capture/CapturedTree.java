@@ -15,6 +15,7 @@ import java.util.List;
  * @param changed entries that kept changing, appeared or vanished while they were read; if there are none, the tree shows one moment
  * @param skipped sockets, devices, and other file systems that are mounted below the directory
  * @param unreadable files and directories whose content is missing from the tree because it could not be read
+ * @param tooLong those of them whose path exceeds {@code PATH_MAX}
  * @param databaseFiles up to 20 paths that indicate a database: {@code PG_VERSION}, {@code ibdata1}, {@code WiredTiger}, {@code *-wal}
  */
 public record CapturedTree(
@@ -26,4 +27,5 @@ public record CapturedTree(
         PathSample changed,
         PathSample skipped,
         PathSample unreadable,
+        PathSample tooLong,
         List<String> databaseFiles) {}

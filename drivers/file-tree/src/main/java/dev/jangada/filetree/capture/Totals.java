@@ -18,6 +18,7 @@ final class Totals {
     private long bytes;
     private PathSample skipped = PathSample.NONE;
     private PathSample unreadable = PathSample.NONE;
+    private PathSample tooLong = PathSample.NONE;
     private PathSample databaseFiles = PathSample.NONE;
 
     Totals(List<String> mountsBelow) {
@@ -54,6 +55,9 @@ final class Totals {
 
     void addUnreadable(Entry entry) {
         unreadable = unreadable.plus(entry.path());
+        if (!entry.path().fitsSystemCalls()) {
+            tooLong = tooLong.plus(entry.path());
+        }
     }
 
     /**
@@ -76,6 +80,7 @@ final class Totals {
                 changed,
                 skipped,
                 unreadable,
+                tooLong,
                 databaseFiles.examples().stream().sorted().toList());
     }
 }

@@ -74,6 +74,15 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
     private static CapturedTree file(String name, long size, List<Id> content, long transferredBytes) {
         Node node = Node.file(name, NodeAttributes.of(0600, Instant.now()), size, content);
         return new CapturedTree(
-                node, "", 1, size, transferredBytes, PathSample.NONE, PathSample.NONE, PathSample.NONE, List.of());
+                node,
+                "",
+                1,
+                size,
+                transferredBytes,
+                PathSample.NONE,
+                PathSample.NONE,
+                PathSample.NONE,
+                PathSample.NONE,
+                List.of());
     }
 }

@@ -28,4 +28,5 @@ public enum VolumeBackupMessage implements Message {
     RUN_TIMED_OUT,
     /** The number. */
     LEFTOVERS_DELETED,
+    PATHS_TOO_LONG
 }

@@ -230,13 +230,8 @@ final class VolumeCopy {
                 .findFirst()
                 .ifPresent(example -> warnings.add(LocalizedMessage.of(
                         VolumeBackupMessage.ENTRIES_SKIPPED, tree.skipped().count(), example)));
-        Optional<LocalizedMessage> unreadable = tree.unreadable().examples().stream()
-                .findFirst()
-                .map(example -> LocalizedMessage.of(
-                        VolumeBackupMessage.FILES_UNREADABLE,
-                        tree.unreadable().count(),
-                        example,
-                        path.host().node()));
+        Optional<LocalizedMessage> unreadable = VolumeRemarks.unreadable(
+                tree.unreadable(), tree.tooLong(), path.host().node());
         unreadable.ifPresent(warnings::add);
 
         writer.root().entry(tree.node());
@@ -258,7 +253,12 @@ final class VolumeCopy {
                 tree.fingerprint(),
                 List.of(),
                 warnings().stream().map(Remark::of).toList()));
-        return new Result(stored, unreadable.map(Remark::of));
+        Optional<Remark> gap = unreadable.map(Remark::of);
+        // The record keeps the warning for restores. The run has it as a gap, and says it once.
+        List<Remark> others = stored.warnings().stream()
+                .filter(warning -> !gap.equals(Optional.of(warning)))
+                .toList();
+        return new Result(new Stored(stored.snapshot(), stored.summary(), stored.addedBytes(), others), gap);
     }
 
     private Consistency consistency(CapturedTree tree, boolean hasDatabase, Start start) {

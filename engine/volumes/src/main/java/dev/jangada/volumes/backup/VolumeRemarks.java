@@ -1,10 +1,12 @@
 package dev.jangada.volumes.backup;
 
+import dev.jangada.filetree.PathSample;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists what went wrong in a run, for logs and pages. */
 public final class VolumeRemarks {
@@ -19,6 +21,24 @@ public final class VolumeRemarks {
                 .forEach(volume -> volume.warnings()
                         .forEach(warning -> remarks.add(about(volume.summary().name(), warning.localized()))));
         return List.copyOf(remarks);
+    }
+
+    /** What to do about the files that a backup lacks; empty if there are none. */
+    static Optional<LocalizedMessage> unreadable(PathSample all, PathSample tooLong, String node) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        if (all.count() == tooLong.count()) {
+            return Optional.of(LocalizedMessage.of(
+                    VolumeBackupMessage.PATHS_TOO_LONG,
+                    all.count(),
+                    all.examples().getFirst()));
+        }
+        String example = all.examples().stream()
+                .filter(path -> !tooLong.examples().contains(path))
+                .findFirst()
+                .orElse(all.examples().getFirst());
+        return Optional.of(LocalizedMessage.of(VolumeBackupMessage.FILES_UNREADABLE, all.count(), example, node));
     }
 
     static LocalizedMessage about(VolumeName volume, LocalizedMessage remark) {
