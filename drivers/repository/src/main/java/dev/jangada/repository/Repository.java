@@ -77,21 +77,19 @@ public final class Repository implements AutoCloseable {
     private final Nesting nesting;
     private final DamageLog damageLog;
     private final DamageLog.Scope scope;
+    private final @Nullable Repository outer;
     private final AtomicLong packsListedAt = new AtomicLong(System.nanoTime() - PACK_LISTING_AGE.toNanos());
     private @Nullable Repository nested;
 
     private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options) {
-        this(direct, opening, options, new DamageLog(new RecentFiles(direct, opening.key())), DamageLog.Scope.OUTER);
+        this(direct, opening, options, null);
     }
 
     private Repository(
-            Backend direct,
-            UnlockedRepository opening,
-            RepositoryOptions options,
-            DamageLog damageLog,
-            DamageLog.Scope scope) {
-        this.damageLog = damageLog;
-        this.scope = scope;
+            Backend direct, UnlockedRepository opening, RepositoryOptions options, @Nullable Repository outer) {
+        this.outer = outer;
+        this.damageLog = outer == null ? new DamageLog(new RecentFiles(direct, opening.key())) : outer.damageLog;
+        this.scope = outer == null ? DamageLog.Scope.OUTER : DamageLog.Scope.NESTED;
         this.direct = direct;
         this.unlocked = opening;
         this.options = options;
@@ -181,6 +179,11 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if the config file is missing, or is not the one that was opened
      */
     public void requireSame() {
+        if (outer != null) {
+            // Its own config file may be missing, which loses no data.
+            outer.requireSame();
+            return;
+        }
         try {
             if (!RepositoryConfig.decrypt(direct.load(Handle.CONFIG), unlocked.key())
                     .id()
@@ -210,7 +213,7 @@ public final class Repository implements AutoCloseable {
      */
     public synchronized Optional<Repository> nested() {
         if (nested == null && nesting.exists()) {
-            nested = new Repository(nesting.backend(), nesting.unlocked(), options, damageLog, DamageLog.Scope.NESTED);
+            nested = new Repository(nesting.backend(), nesting.unlocked(), options, this);
         }
         return Optional.ofNullable(nested);
     }
@@ -265,6 +268,7 @@ public final class Repository implements AutoCloseable {
      * @return the lock; empty if this user may not write below {@code locks/}, and then other clients can remove data
      */
     public Optional<RepositoryLock> lockForReading() {
+        requireSame();
         return locks().lockSharedIfPermitted();
     }
 
@@ -335,6 +339,7 @@ public final class Repository implements AutoCloseable {
 
     /** Creates or replaces a file in {@code status/}, which can be read without a passphrase. */
     public void saveStatus(String name, String json) {
+        requireSame();
         StatusFile.save(direct, name, json, statusKey());
     }
 
@@ -354,11 +359,13 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if another client holds an exclusive lock
      */
     public SnapshotWriter write(Optional<Id> parentTree) {
+        requireSame();
         return write(parentTree, options.writing(), locks().lockShared(), true);
     }
 
     /** Starts writing a snapshot as {@link #write}, with buffers of about 20 MB at most, for a process with a small heap. It does not look for missing packs, so it is for data that is always new. */
     public SnapshotWriter writeWithSmallBuffers() {
+        requireSame();
         return write(Optional.empty(), options.writing().withSmallBuffers(), locks().lockShared(), false);
     }
 
@@ -433,6 +440,7 @@ public final class Repository implements AutoCloseable {
         Optional<RepositoryLock> reading = lockForReading();
         RepositoryLock writing = null;
         try {
+            target.requireSame();
             writing = target.locks().lockShared();
             var copier = new SnapshotCopier(
                     files(),
@@ -473,6 +481,7 @@ public final class Repository implements AutoCloseable {
      * @param isThorough whether all trees are read even if nothing suggests that data is lost
      */
     public CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
+        requireSame();
         DamageLog.State known = damageLog.read(scope);
         return maintenance.check(
                 pack -> read.includes(pack)
@@ -491,6 +500,7 @@ public final class Repository implements AutoCloseable {
      *     length
      */
     public IndexRepair repairIndex(boolean askEveryPack) {
+        requireSame();
         return maintenance.repairIndex(askEveryPack);
     }
 
@@ -513,6 +523,7 @@ public final class Repository implements AutoCloseable {
      *     {@link #forget(Collection)}; then nothing was changed
      */
     public Optional<Problem> forget(Collection<Id> snapshots, Collection<Id> staying) {
+        requireSame();
         return maintenance.forget(snapshots, staying);
     }
 
@@ -524,6 +535,7 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if this user may not delete packs, index files and locks; then nothing was changed
      */
     public Optional<PruneResult> prune(PruneOptions pruning, Predicate<PrunePlan> consent) {
+        requireSame();
         return maintenance.prune(pruning, damageLog.read(scope).damage().packs(), consent);
     }
 

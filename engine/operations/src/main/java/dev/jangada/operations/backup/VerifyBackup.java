@@ -34,12 +34,20 @@ public final class VerifyBackup implements AutoCloseable {
     /**
      * What to verify.
      *
-     * @param withVolumes whether the volume data that the backup needs is read. If not, it must still exist and not be known as damaged
+     * @param withVolumes whether the volume data that the backup needs is read
+     * @param listsVolumes whether it must exist and not be known as damaged, even if it is not read
      * @param storeEvidence whether the verdict is stored in the repository
      */
-    public record Request(boolean withVolumes, boolean storeEvidence) {
+    public record Request(boolean withVolumes, boolean listsVolumes, boolean storeEvidence) {
+        /** For a scheduled run, which looks for missing volume backups itself, with the help of the cache. */
+        public static final Request SCHEDULED = new Request(false, false, true);
+
         public static final Request ALL = new Request(true, true);
         public static final Request WITHOUT_VOLUMES = new Request(false, true);
+
+        public Request(boolean withVolumes, boolean storeEvidence) {
+            this(withVolumes, true, storeEvidence);
+        }
     }
 
     /** Follows a verification. */
@@ -158,6 +166,13 @@ public final class VerifyBackup implements AutoCloseable {
             record(repository, verification, cluster.tool()).ifPresent(warnings::add);
         }
         listener.verified(verification);
+        if (!request.listsVolumes()) {
+            if (request.storeEvidence()) {
+                warnings.addAll(check.reassess(!verification.valid(), false));
+            }
+            return new Result(
+                    verification, new Volumes(Volumes.State.OMITTED, 0, Optional.empty(), List.of()), warnings);
+        }
         var catalog = RepositoryCatalog.of(repository);
         RestorePoint point = catalog.point(backup);
         // Users without volume backups need no access to their repository.

@@ -3,10 +3,10 @@ package dev.jangada.operations.drill;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.drill.report.Check;
 import dev.jangada.drill.report.CheckResult;
+import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRun;
@@ -40,7 +40,8 @@ final class VolumeCheck {
             if (asOf instanceof AsOf.OfBackup(Backup backup)) {
                 var store = new VolumeStore(repository);
                 Optional<VolumeRuns.Entry> run = store.runs().of(backup);
-                long missing = MissingVolumes.find(repository, List.of(backup)).count();
+                long missing =
+                        RepositoryCatalog.of(repository).point(backup).missing().count();
                 if (missing > 0) {
                     return List.of(CheckResult.failed(
                             Check.VOLUMES, DrillOperationMessage.VOLUMES_MISSING, missing, repository.location()));

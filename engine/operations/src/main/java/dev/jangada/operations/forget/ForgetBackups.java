@@ -14,6 +14,7 @@ import dev.jangada.operations.catalog.DataKind;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -311,6 +312,9 @@ public final class ForgetBackups {
             throw problem;
         }
         warnings.addAll(VolumeForgetter.execute(repository, volumes));
+        if (!isEmpty()) {
+            warnings.addAll(new CheckRepository(cluster, repository).reassess());
+        }
         // A scheduled run reports when it ends.
         if (request.scope() == Scope.ALL && !isEmpty()) {
             whose.or(cluster::name).ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));

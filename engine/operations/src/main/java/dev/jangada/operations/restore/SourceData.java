@@ -32,6 +32,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The volume backups of a restore's source, and what its plan says about them. */
 final class SourceData implements VolumeBackups {
@@ -44,6 +46,7 @@ final class SourceData implements VolumeBackups {
     private final Cluster cluster;
     private final SourceVolumes volumes;
     private final Map<VolumeName, VolumeBackup> stored;
+    private final Set<VolumeName> missing;
     private final ObjectSource objects;
     private final ObjectSource target;
     private final Optional<RestoreOptions> options;
@@ -62,7 +65,9 @@ final class SourceData implements VolumeBackups {
             Optional<RestoreOptions> options) {
         this.cluster = cluster;
         this.volumes = volumes;
+        this.missing = new TreeSet<>(volumes.missing());
         this.stored = volumes.all();
+        stored.keySet().removeAll(missing);
         this.objects = objects;
         this.target = target;
         this.options = options;
@@ -82,7 +87,8 @@ final class SourceData implements VolumeBackups {
             throw new Problem(problem, problem.exitCode(), VolumeRestoreMessage.VOLUME_BACKUPS_UNREADABLE, problem);
         }
         volumes.ifPresent(found -> found.catalog().damaged().forEach(cluster.notices()::warn));
-        return volumes.filter(found -> !found.catalog().all().isEmpty())
+        return volumes.filter(found ->
+                        !found.catalog().all().isEmpty() || !found.missing().isEmpty())
                 .map(found -> new SourceData(cluster, found, source, target, Optional.of(options)));
     }
 
@@ -105,6 +111,15 @@ final class SourceData implements VolumeBackups {
     @Override
     public List<Reason> notes(List<PlanEntry> entries) {
         var notes = new LinkedHashSet<Reason>();
+        missing.stream()
+                .filter(name -> options.isPresent() && options.get().selection().wantsNamespace(name.namespace()))
+                .forEach(name -> notes.add(
+                        Reason.of(RestoreMessage.BECAUSE, volumes.missing(name).localized())));
+        volumes.damage(entries.stream()
+                        .filter(PlanEntry::writesData)
+                        .flatMap(entry -> backup(entry.source()).stream())
+                        .toList())
+                .forEach(damage -> notes.add(Reason.of(RestoreMessage.BECAUSE, damage.localized())));
         entries.stream()
                 .filter(entry -> entry.has(PlannedData.Use.KEPT))
                 .limit(MAX_COMMANDS)

@@ -15,7 +15,6 @@ import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.verify.Verification;
-import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
@@ -23,6 +22,8 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -42,7 +43,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of a scheduled run: create, verify, forget, prune. The first step that needs the repository opens it. */
@@ -173,10 +173,9 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private long freed(PruneOptions options) {
-        return Stream.concat(Stream.of(repository()), repository().nested().stream())
-                .flatMap(each -> each.prune(options, plan -> !plan.isEmpty()).stream())
-                .mapToLong(PruneResult::freedBytes)
-                .sum();
+        return new PruneRepository(cluster, repository())
+                .run(options, plan -> !plan.isEmpty())
+                .freedBytes();
     }
 
     private static boolean isFull(Throwable problem) {
@@ -235,9 +234,11 @@ final class NightlySteps implements AutoCloseable {
                 : newBackup;
         VerifyBackup.Result result;
         try (VerifyBackup verify = VerifyBackup.plan(cluster, _ -> backup)) {
-            result = verify.run(true, request.clock(), VerifyOptions.Progress.NONE);
+            result = verify.run(VerifyBackup.Request.SCHEDULED, VerifyBackup.Listener.NONE);
         }
-        result.warning().ifPresent(warnings::add);
+        warnings.addAll(result.warnings());
+        CheckRepository.Scrub scrub = new CheckRepository(cluster.withName(Optional.of(name)), repository()).scrub();
+        warnings.addAll(scrub.warnings());
         Verification verification = result.verification();
         if (!verification.valid()) {
             throw new Problem(
@@ -246,8 +247,17 @@ final class NightlySteps implements AutoCloseable {
                     backup.id().brief(),
                     verification.findings().getFirst());
         }
+        // Damage to older data does not fail the step, because forget and prune are what removes it.
         return new Done(
-                Map.of("objects", verification.objects(), "bytes", verification.bytes()), Optional.empty(), warnings);
+                Map.of(
+                        "objects",
+                        verification.objects(),
+                        "bytes",
+                        verification.bytes(),
+                        "sampledBytes",
+                        scrub.bytesRead()),
+                scrub.damage(),
+                warnings);
     }
 
     /** Forgets backups; with a second plan if another process has removed some meanwhile. */
@@ -289,8 +299,9 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private Done prune() {
-        PruneResult result =
-                repository().prune(PruneOptions.DEFAULT, plan -> true).orElseThrow();
+        PruneResult result = new PruneRepository(cluster, repository())
+                .outer(PruneOptions.DEFAULT, PruneRepository.Listener.ALL)
+                .orElseThrow();
         return pruned(result);
     }
 

@@ -11,15 +11,13 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.settings.ScheduleSettings;
-import dev.jangada.settings.table.Cadence;
-import dev.jangada.volumes.maintenance.VolumeVerifier;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,32 +34,20 @@ import java.util.function.Supplier;
 record VolumeUpkeep(
         Cluster cluster, String name, Supplier<Repository> repository, Supplier<Backup> backup, Clock clock) {
 
-    /** Each sample also reads all directories, which is too much for hourly runs. */
-    private static final Cadence MAX_SAMPLE_RATE = new Cadence(Optional.of(Duration.ofDays(1)));
-
     List<Work> works() {
         ScheduleSettings schedule = cluster.settings().schedule();
         RetentionPolicy policy = ConfiguredRetention.of(cluster.settings().retention());
         return List.of(
-                new Work(
-                        Step.VERIFY,
-                        (last, now) -> schedule.verify().isDue(last, now) && MAX_SAMPLE_RATE.isDue(last, now),
-                        this::verify),
+                new Work(Step.VERIFY, schedule.verify()::isDue, this::verify),
                 new Work(Step.FORGET, policy.isEmpty() ? Due.NEVER : schedule.forget()::isDue, () -> forget(policy)),
                 new Work(Step.PRUNE, schedule.prune()::isDue, this::prune));
     }
 
     private Done verify() {
-        return new VolumeVerifier(repository.get(), backup.get(), Optional.of(cluster.tool()), clock)
-                .sample(CheckProgress.NONE)
-                .map(result -> {
-                    result.damage().ifPresent(damage -> {
-                        throw damage;
-                    });
-                    return new Done(
-                            Map.of("sampledBytes", result.report().bytesRead()), Optional.empty(), result.warnings());
-                })
-                .orElseGet(() -> Done.complete(Map.of()));
+        CheckRepository.Scrub scrub =
+                new CheckRepository(cluster.withName(Optional.of(name)), repository.get()).scrubVolumes();
+        // The step does not fail, because forget and prune are what removes damaged data.
+        return new Done(Map.of("sampledBytes", scrub.bytesRead()), scrub.damage(), scrub.warnings());
     }
 
     private Done forget(RetentionPolicy policy) {
@@ -82,10 +68,8 @@ record VolumeUpkeep(
     }
 
     private Done prune() {
-        return repository
-                .get()
-                .nested()
-                .flatMap(volumes -> volumes.prune(PruneOptions.DEFAULT, _ -> true))
+        return new PruneRepository(cluster, repository.get())
+                .volumes(PruneOptions.DEFAULT, PruneRepository.Listener.ALL)
                 .map(NightlySteps::pruned)
                 .orElseGet(() -> Done.complete(Map.of()));
     }

@@ -2,10 +2,14 @@ package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.access.BackupFinder;
+import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
@@ -18,10 +22,13 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -116,6 +123,9 @@ public record SourceVolumes(
      * @throws Problem if the source has none; it names a later source that has some
      */
     public VolumeBackup require(VolumeName name, SourceName source, Consumer<Problem> warn) {
+        if (missing().contains(name)) {
+            throw missing(name);
+        }
         List<VolumeBackup> history = catalog.history(name);
         if (history.isEmpty()) {
             throw new Problem(ExitCode.USAGE, SourceMessage.NO_VOLUME_DATA, name.toString());
@@ -136,11 +146,58 @@ public record SourceVolumes(
                     newest.time().truncatedTo(ChronoUnit.SECONDS),
                     sourceOf(newest).toString()));
         }
+        damage(List.of(found)).forEach(warn);
         return found;
     }
 
-    /**
-     * Finds a file or directory that a user names.
+    /** The volumes whose data for this source no longer exists. {@link #find} returns older data for them, or none. */
+    public Set<VolumeName> missing() {
+        return cluster.stream()
+                .flatMap(name -> RepositoryCatalog.of(repository).history(name).losses(asOf, asOf).stream())
+                .flatMap(loss -> loss.name().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** The error for one of the {@link #missing()} volumes. */
+    public Problem missing(VolumeName name) {
+        return new Problem(
+                ExitCode.CORRUPT,
+                SourceMessage.VOLUME_DATA_MISSING,
+                name.toString(),
+                repository.location(),
+                alternative(name, OpenDamage.read(repository)));
+    }
+
+    /** A warning for each of some volume backups that is known to be damaged. The rest of its files can still be read. */
+    public List<Problem> damage(Collection<VolumeBackup> volumes) {
+        OpenDamage known = OpenDamage.read(repository);
+        return volumes.stream()
+                .filter(volume -> known.has(LossKind.VOLUME_BACKUP, volume.id()))
+                .map(volume -> new Problem(
+                        ExitCode.DONE,
+                        SourceMessage.VOLUME_DATA_DAMAGED,
+                        volume.name().toString(),
+                        alternative(volume.name(), known)))
+                .toList();
+    }
+
+    /** Names the newest intact data of a volume, preferably from before the source. */
+    private LocalizedMessage alternative(VolumeName name, OpenDamage known) {
+        List<VolumeBackup> intact = catalog.history(name).stream()
+                .filter(volume -> !known.has(LossKind.VOLUME_BACKUP, volume.id()))
+                .toList();
+        return intact.reversed().stream()
+                .filter(asOf::admits)
+                .findFirst()
+                .or(() -> intact.stream().findFirst())
+                .map(volume -> LocalizedMessage.of(
+                        SourceMessage.INTACT_VOLUME_DATA,
+                        volume.time().truncatedTo(ChronoUnit.SECONDS),
+                        sourceOf(volume).toString()))
+                .orElseGet(() -> LocalizedMessage.of(SourceMessage.NO_INTACT_VOLUME_DATA));
+    }
+
+    /** Finds a file or directory that a user names.
      *
      * @param listCommand the command that lists the files of the volume
      * @throws Problem if there is none; it suggests the path without its beginning, which is often the mount point in a container

@@ -1,16 +1,9 @@
 package dev.jangada.volumes.maintenance;
 
-import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
-import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeName;
-import dev.jangada.volumes.store.VolumeRuns;
-import dev.jangada.volumes.store.VolumeStore;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,28 +20,6 @@ import java.util.stream.Collectors;
 public record MissingVolumes(long count, List<String> names, List<Id> backups) {
 
     private static final int MAX_NAMED = 5;
-
-    /**
-     * Compares the records of some backups with what exists.
-     *
-     * @param repository the repository with the backups of etcd and the objects
-     */
-    public static MissingVolumes find(Repository repository, Collection<Backup> backups) {
-        var store = new VolumeStore(repository);
-        var losses = new LinkedHashMap<Id, List<VolumeHistory.Loss>>();
-        backups.stream().collect(Collectors.groupingBy(Backup::cluster)).forEach((cluster, named) -> {
-            List<VolumeRuns.Entry> runs = store.runs().list(Optional.of(cluster));
-            var history = new VolumeHistory(
-                    store,
-                    runs,
-                    runs.isEmpty()
-                            ? List.of()
-                            : store.catalog(Optional.of(cluster)).all());
-            named.forEach(backup ->
-                    losses.put(backup.id(), history.losses(new AsOf.OfBackup(backup), new AsOf.OfBackup(backup))));
-        });
-        return of(losses);
-    }
 
     /** Adds up the losses of backups, by their IDs. A volume backup that several of them need counts once. */
     public static MissingVolumes of(Map<Id, List<VolumeHistory.Loss>> losses) {

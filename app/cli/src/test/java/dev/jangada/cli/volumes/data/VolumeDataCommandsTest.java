@@ -4,8 +4,6 @@ import static dev.jangada.cli.backup.BackupFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.backup.Backups;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.Main;
 import dev.jangada.cli.SmallCluster;
@@ -14,10 +12,8 @@ import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
-import dev.jangada.volumes.maintenance.VolumeVerifier;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -25,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -450,13 +445,7 @@ class VolumeDataCommandsTest {
             CliResult checked = fixture.run("repository", "check", "-o", "json");
             assertThat(checked.code()).isEqualTo(4);
             assertThat(json(checked.out()).at("/missingVolumes/count").asInt()).isEqualTo(lost.equals(volumes) ? 8 : 1);
-            try (Repository repository = new StoredVolumes(fixture).open()) {
-                Backup backup = new Backups(repository).list(Optional.empty()).getLast();
-                assertThat(new VolumeVerifier(repository, backup, Optional.of("jangada test"), Clock.systemUTC())
-                                .sample(CheckProgress.NONE)
-                                .flatMap(VolumeVerifier.Result::damage))
-                        .isPresent();
-            }
+
             assertThat(findings()).contains("volumes-damaged");
             CliResult verified = fixture.run("backup", "verify", "--volumes");
             assertThat(verified.code()).isEqualTo(4);

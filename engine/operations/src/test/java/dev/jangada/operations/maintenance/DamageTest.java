@@ -1,0 +1,411 @@
+package dev.jangada.operations.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupLayout;
+import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.check.CheckProgress;
+import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.check.ScrubPosition;
+import dev.jangada.repository.format.Blob;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.messages.RepositoryMessage;
+import dev.jangada.repository.prune.PruneOptions;
+import dev.jangada.volumes.store.VolumeContent;
+import dev.jangada.volumes.store.VolumeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damage is found, stays known, and ends only when it is healed or gone. */
+class DamageTest {
+    private final Path root;
+    private final StoredNights stored;
+    private final StoredNights second;
+
+    DamageTest(@TempDir Path directory, @TempDir Path other) {
+        this.root = directory.resolve("repository");
+        this.stored = new StoredNights(directory, "");
+        this.second = new StoredNights(other, "");
+    }
+
+    @AfterEach
+    void close() {
+        stored.close();
+        second.close();
+    }
+
+    /** Works as another process, which knows only what is stored. */
+    private <T> T opened(Function<Repository, T> work) {
+        try (Repository repository = stored.cluster().repository().openUncached()) {
+            return work.apply(repository);
+        }
+    }
+
+    private CheckRepository.Result check(PackSelection packs) {
+        return opened(repository -> new CheckRepository(stored.cluster(), repository).run(packs, CheckProgress.NONE));
+    }
+
+    private void prune() {
+        opened(repository -> new PruneRepository(stored.cluster(), repository)
+                .run(PruneOptions.DEFAULT, PruneRepository.Listener.ALL));
+    }
+
+    private CopyBackups.Result copy(CopyBackups.Request request) {
+        return opened(source ->
+                new CopyBackups(stored.cluster(), source, second.repository()).run(request, CopyBackups.Listener.NONE));
+    }
+
+    /** Scrubs as if a day had passed since the last run. */
+    private CheckRepository.Scrub night() {
+        return opened(repository -> {
+            for (String file : List.of("scrub.json", "volumescrub.json")) {
+                repository
+                        .loadStatus(file)
+                        .flatMap(ScrubPosition::parse)
+                        .ifPresent(last -> repository.saveStatus(
+                                file,
+                                new ScrubPosition(
+                                                last.next(),
+                                                last.at().minus(Duration.ofDays(1)),
+                                                last.interval(),
+                                                last.owed(),
+                                                last.limit())
+                                        .json()));
+            }
+            return new CheckRepository(stored.cluster(), repository).scrub();
+        });
+    }
+
+    private List<LossKind> open() {
+        return OpenDamage.read(stored.repository()).losses().stream()
+                .map(LossKind::of)
+                .distinct()
+                .toList();
+    }
+
+    private static EvidenceIndex evidence(StoredNights nights) {
+        return new EvidenceIndex(nights.catalog().auditRecords(Optional.empty()), TrustedTime.at(Instant.now()));
+    }
+
+    private EvidenceEntry record(Evidence.Kind kind, Backup backup, Evidence.Verdict verdict) {
+        return new EvidenceStore(stored.repository())
+                .add(Evidence.of(
+                        kind, backup, StoredNights.night(30), Duration.ZERO, verdict, "test", Map.of(), List.of()))
+                .entry();
+    }
+
+    private static Path pack(Repository repository, Id tree, String file) {
+        Id blob = repository.tree(tree).find(file).orElseThrow().content().getFirst();
+        String pack =
+                repository.reloadIndex().find(Blob.data(blob)).getFirst().pack().toString();
+        return Path.of(repository.location(), "data", pack.substring(0, 2), pack);
+    }
+
+    private Path pack(Backup backup) {
+        return pack(stored.repository(), backup.tree(), BackupLayout.MANIFEST);
+    }
+
+    private Path pack(String volume) {
+        return pack(
+                stored.repository().nested().orElseThrow(),
+                stored.volume(volume).tree(),
+                VolumeContent.DATA + "/file");
+    }
+
+    /** Damages the first blob; a second call undoes that. */
+    private static void flip(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[20] ^= 1;
+        Files.delete(file);
+        Files.write(file, bytes);
+    }
+
+    @Test
+    void nightlyRunsFindOldDamageOfEveryKindAndKeepItOpenUntilItIsHealed() throws IOException {
+        Backup old = stored.backUpWith(0, "db");
+        Backup inheriting = stored.backUp(1);
+        Backup good = stored.backUpWith(2, "db");
+        stored.recordUpTo(1);
+        record(Evidence.Kind.VERIFY, old, Evidence.Verdict.OK);
+        List<Path> files = List.of(
+                pack(old),
+                pack("db@0"),
+                root.resolve("recent")
+                        .resolve(stored.repository().recent().list().lastKey()));
+        for (Path file : files) {
+            flip(file);
+        }
+
+        for (int night = 0; night < 22; night++) {
+            night();
+        }
+
+        assertThat(night().damage()).isPresent();
+        assertThat(check(PackSelection.none()).isIntact()).isFalse();
+        assertThat(open())
+                .containsExactlyInAnyOrder(
+                        LossKind.BACKUP, LossKind.CHANGES, LossKind.VOLUME_BACKUP, LossKind.DAMAGED_VOLUMES);
+        assertThat(Stream.of(old, inheriting, good).filter(evidence(stored)::isDamaged))
+                .containsExactly(old);
+        assertThat(Stream.of(old, inheriting, good).filter(OpenDamage.read(stored.repository())::affectsVolumesOf))
+                .containsExactly(old, inheriting);
+
+        for (Path file : files) {
+            flip(file);
+        }
+        assertThat(night().damage()).isEmpty();
+        assertThat(open()).isEmpty();
+        assertThat(evidence(stored).verified(old)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewBackupHealsTheOlderOnesAndAPruneRemovesTheBadPacks(boolean isMissing) throws IOException {
+        Backup old = stored.backUpWith(0, "db");
+        List<Path> packs = List.of(pack(old), pack("db@0"));
+        for (Path pack : packs) {
+            if (isMissing) {
+                Files.delete(pack);
+            } else {
+                flip(pack);
+            }
+        }
+        assertThat(check(PackSelection.all()).isIntact()).isFalse();
+
+        stored.backUpWith(0, "db");
+
+        assertThat(night().damage()).isEmpty();
+        assertThat(evidence(stored).isDamaged(old)).isFalse();
+        prune();
+        assertThat(packs).noneMatch(Files::exists);
+        assertThat(check(PackSelection.all()).isIntact()).isTrue();
+        assertThat(stored.repository().recent().list()).isEmpty();
+    }
+
+    @Test
+    void aMissingPackIsNotReusedEvenBeforeAnyCheck() throws IOException {
+        Files.delete(pack(stored.backUp(0)));
+        stored.backUp(0);
+        assertThat(check(PackSelection.all()).outer().report().affected()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPruneKeepsTheIntactOfTwoCopiesEvenIfNoDamageIsKnown(boolean isFirstDamaged) throws IOException {
+        Backup backup = stored.backUp(0);
+        Path first = pack(backup);
+        Path aside = Files.move(first, root.resolveSibling("aside"));
+        stored.backUp(0);
+        Files.move(aside, first);
+        flip(isFirstDamaged ? first : pack(backup));
+
+        prune();
+
+        assertThat(check(PackSelection.all()).isIntact()).isTrue();
+    }
+
+    @Test
+    void aLostDamageLogClosesNothing() throws IOException {
+        Backup backup = stored.backUpWith(0, "db");
+        flip(pack(backup));
+        flip(pack("db@0"));
+        check(PackSelection.all());
+        stored.repository().recent().list().keySet().forEach(stored.repository().recent()::remove);
+
+        check(PackSelection.none());
+
+        assertThat(open()).contains(LossKind.BACKUP, LossKind.VOLUME_BACKUP);
+    }
+
+    @Test
+    void aDamagedAuditRecordDoesNotStopPrunes() throws IOException {
+        Backup backup = stored.backUp(0);
+        Files.delete(pack(
+                stored.repository(),
+                record(Evidence.Kind.VERIFY, backup, Evidence.Verdict.OK).tree(),
+                "evidence.json"));
+
+        prune();
+
+        assertThat(check(PackSelection.all()).isIntact()).isTrue();
+        assertThat(evidence(stored).verified(backup)).isTrue();
+    }
+
+    private VerifyBackup.Volumes verifyVolumes(Backup backup, VerifyBackup.Request request) {
+        try (VerifyBackup verify = VerifyBackup.plan(stored.cluster(), _ -> backup)) {
+            return verify.run(request, VerifyBackup.Listener.NONE).volumes();
+        }
+    }
+
+    @Test
+    void verificationCoversInheritedVolumeData() throws IOException {
+        stored.backUpWith(0, "db", "wiki");
+        Backup backup = stored.backUp(1);
+        assertThat(verifyVolumes(backup, VerifyBackup.Request.WITHOUT_VOLUMES))
+                .isEqualTo(
+                        new VerifyBackup.Volumes(VerifyBackup.Volumes.State.OMITTED, 0, Optional.empty(), List.of()));
+
+        Path pack = pack("db@0");
+        flip(pack);
+        assertThat(StoredNights.names(
+                        verifyVolumes(backup, VerifyBackup.Request.ALL).affected()))
+                .containsExactly("db@0");
+        flip(pack);
+        assertThat(verifyVolumes(backup, VerifyBackup.Request.ALL).damage()).isEmpty();
+
+        stored.lose("wiki@0");
+        assertThat(verifyVolumes(backup, VerifyBackup.Request.WITHOUT_VOLUMES).damage())
+                .isPresent();
+        assertThat(open()).containsExactly(LossKind.MISSING_VOLUMES);
+    }
+
+    @Test
+    void aRestoreNeverTakesOlderVolumeDataSilently() throws IOException {
+        stored.backUpWith(0, "db", "wiki");
+        Backup backup = stored.backUpWith(1, "db", "wiki");
+        stored.lose("db@1");
+        flip(pack("wiki@1"));
+        check(PackSelection.all());
+        var source = new SourceName.StoredBackup(backup.id().brief());
+        SourceVolumes volumes = SourceVolumes.find(stored.cluster().moments(), stored.repository(), source);
+        String intact = volumes.sourceOf(stored.volume("db@0")).toString();
+        var warnings = new ArrayList<Problem>();
+
+        assertThatThrownBy(() -> volumes.require(new VolumeName("shop", "db"), source, warnings::add))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.code()).isEqualTo("volume-data-missing"))
+                .hasMessageContaining(intact);
+        volumes.require(new VolumeName("shop", "wiki"), source, warnings::add);
+        assertThat(warnings)
+                .singleElement()
+                .satisfies(warning -> assertThat(warning).hasMessageContaining(intact));
+    }
+
+    @Test
+    void aCopyOfOneBackupHasWhatItNeedsAndItsAuditRecords() {
+        record(Evidence.Kind.VERIFY, stored.backUpWith(0, "db"), Evidence.Verdict.OK);
+        Backup backup = stored.backUp(1);
+        stored.backUpWith(2, "db");
+        record(Evidence.Kind.VERIFY, backup, Evidence.Verdict.OK);
+
+        assertThat(copy(new CopyBackups.Request(List.of(backup.id().brief()), false))
+                        .exitCode())
+                .isEqualTo(ExitCode.DONE);
+
+        assertThat(second.volumes()).containsExactly("db@0");
+        assertThat(second.catalog().backups(Optional.empty())).singleElement().matches(evidence(second)::verified);
+        assertThat(evidence(second).entries()).hasSize(1);
+        assertThat(evidence(stored).last(Evidence.Kind.COPY, StoredNights.CLUSTER))
+                .isEmpty();
+    }
+
+    @Test
+    void aCopySkipsAndRecordsDamageAndACopyBackHealsIt() throws IOException {
+        Backup copied = stored.backUp(0);
+        copy(CopyBackups.Request.ALL);
+        assertThat(evidence(stored)
+                        .last(Evidence.Kind.COPY, StoredNights.CLUSTER)
+                        .orElseThrow()
+                        .good())
+                .isTrue();
+        Backup lost = stored.backUp(1);
+        stored.backUp(2);
+        flip(pack(lost));
+
+        assertThat(copy(CopyBackups.Request.ALL).exitCode()).isEqualTo(ExitCode.CORRUPT);
+
+        assertThat(second.catalog().backups(Optional.empty())).hasSize(2);
+        assertThat(evidence(stored).isDamaged(lost)).isTrue();
+        assertThat(evidence(stored)
+                        .last(Evidence.Kind.COPY, StoredNights.CLUSTER)
+                        .orElseThrow()
+                        .good())
+                .isFalse();
+
+        flip(pack(copied));
+        check(PackSelection.all());
+        assertThat(evidence(stored).isDamaged(copied)).isTrue();
+        opened(first -> new CopyBackups(second.cluster(), second.repository(), first)
+                .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE));
+        assertThat(Stream.of(copied, lost).filter(evidence(stored)::isDamaged)).containsExactly(lost);
+    }
+
+    @Test
+    void aCopyThatIsKilledAtAnyWriteLeavesNoBackupWithoutItsData() {
+        stored.backUpWith(0, "db");
+        stored.backUpWith(1, "db");
+        stored.recordUpTo(2);
+        boolean isDone = false;
+        for (int allowed = 0; !isDone; allowed++) {
+            var left = new AtomicInteger(allowed);
+            second.beforeCall((name, argument) -> {
+                if (name.startsWith("save")
+                        && argument instanceof Handle file
+                        && file.kind() != FileKind.LOCK
+                        && left.getAndDecrement() <= 0) {
+                    throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, "second");
+                }
+            });
+            try {
+                isDone = copy(CopyBackups.Request.ALL).exitCode() == ExitCode.DONE;
+            } catch (Problem killed) {
+                assertThat(killed.message()).isEqualTo(RepositoryMessage.DISK_FULL);
+            }
+            assertThat(allowed).isLessThan(30);
+            RepositoryCatalog catalog = second.catalog();
+            assertThat(catalog.backups(Optional.empty()))
+                    .allMatch(backup -> catalog.point(backup).needs().volumes().size() == 1);
+            assertThat(second.missing().isEmpty()).isTrue();
+        }
+        assertThat(ChangeLog.open(second.repository(), StoredNights.CLUSTER).storedUpTo())
+                .isEqualTo(ChangeLog.open(stored.repository(), StoredNights.CLUSTER)
+                        .storedUpTo());
+    }
+
+    @Test
+    void nothingIsWrittenToARepositoryThatHasReplacedTheOpenOne() throws IOException {
+        Files.move(root, root.resolveSibling("old"));
+        stored.cluster().repository().init("senha".toCharArray()).repository().close();
+
+        assertThatThrownBy(() -> stored.backUp(0))
+                .isInstanceOfSatisfying(
+                        Problem.class,
+                        problem -> assertThat(problem.message()).isEqualTo(RepositoryMessage.REPOSITORY_REPLACED));
+        List<Id> locks = opened(repository -> repository.locks().unreadable());
+        assertThat(locks).isEmpty();
+    }
+}
