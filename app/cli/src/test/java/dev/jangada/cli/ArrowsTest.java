@@ -45,7 +45,6 @@ import dev.jangada.recovery.step.Recovery;
 import dev.jangada.repair.procedure.RepairProcedure;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
-import dev.jangada.volumes.maintenance.VolumeVerifier;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.Console;
@@ -166,7 +165,6 @@ class ArrowsTest {
                 arguments(Repository.class, "nested|createNested|snapshots|copyTo|forget|write"),
                 arguments(BackupForgetter.class, ANY_MEMBER),
                 arguments(VolumeForgetter.class, ANY_MEMBER),
-                arguments(VolumeVerifier.class, "<init>|all"),
                 arguments(ChangeLogCopy.class, ANY_MEMBER),
                 arguments(ScheduledRun.class, ANY_MEMBER),
                 arguments(ClusterStatus.class, "of"),

@@ -57,8 +57,9 @@ class ScrubPositionTest {
 
     @Test
     void everyScheduleReadsEveryPackInTimeAndOnlyItsShare() {
+        // The first run reads a day's share.
         assertThat(year(Duration.ofHours(6), _ -> false, _ -> false, _ -> Duration.ZERO))
-                .isLessThan(0.04);
+                .isLessThan(0.06);
         assertThat(year(Duration.ofDays(1), _ -> false, _ -> false, _ -> Duration.ZERO))
                 .isLessThan(0.09);
         assertThat(year(Duration.ofDays(7), _ -> false, _ -> false, _ -> Duration.ZERO))

@@ -14,6 +14,7 @@ import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
@@ -312,8 +313,11 @@ public final class CreateBackup implements AutoCloseable {
                 cluster.clock(),
                 BackupRequest.DEFAULT_PARALLELISM,
                 listener);
-        return ProveChanges.after(
+        CreatedBackup created = ProveChanges.after(
                 Backups.create(repository, backup, request.isNewCluster()), cluster, repository.get());
+        // The backup may have healed known damage, or come across more.
+        new CheckRepository(cluster, repository.get()).reassess().forEach(cluster.notices()::warn);
+        return created;
     }
 
     private EtcdSnapshotRequest snapshotRequest(EtcdClient client) {
