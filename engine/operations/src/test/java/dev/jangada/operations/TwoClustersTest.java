@@ -9,7 +9,6 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
@@ -40,7 +39,6 @@ import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,7 +183,7 @@ class TwoClustersTest {
             backup = create.run(CreateProgress.NONE).backup();
         }
         try (VerifyBackup verify = VerifyBackup.plan(site.cluster(), _ -> backup)) {
-            assertThat(verify.run(true, Clock.systemUTC(), VerifyOptions.Progress.NONE)
+            assertThat(verify.run(VerifyBackup.Request.WITHOUT_VOLUMES, VerifyBackup.Listener.NONE)
                             .verification()
                             .findings())
                     .isEmpty();

@@ -80,7 +80,12 @@ public final class Verifications {
 
     private void run(Backup backup, VerifyJob job) {
         try (VerifyBackup verify = VerifyBackup.plan(data.cluster(), _ -> backup)) {
-            VerifyBackup.Result result = verify.run(true, data.clock(), job.read::addAndGet);
+            VerifyBackup.Result result = verify.run(VerifyBackup.Request.WITHOUT_VOLUMES, new VerifyBackup.Listener() {
+                @Override
+                public void read(long bytes) {
+                    job.read.addAndGet(bytes);
+                }
+            });
             result.warning().ifPresent(warning -> {
                 LOGGER.log(System.Logger.Level.WARNING, warning.getMessage());
                 // The pages read the verdict from the repository, so an unrecorded one is shown as the job's error.

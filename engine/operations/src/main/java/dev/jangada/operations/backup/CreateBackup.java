@@ -275,6 +275,9 @@ public final class CreateBackup implements AutoCloseable {
                                 hosts.flatMap(BackupHosts::connector),
                                 listener.volumesStart()))
                 : Optional.empty();
+        if (withVolumes) {
+            new CheckRepository(cluster, repository.get()).reassess().forEach(cluster.notices()::warn);
+        }
         // A scheduled run reports when it ends.
         if (!request.isScheduled()) {
             StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());

@@ -19,7 +19,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.store.VolumeBackup;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,16 +139,6 @@ public final class VerifyBackup implements AutoCloseable {
             repository.close();
             throw e;
         }
-    }
-
-    /** Verifies the backup without its volume data. */
-    public Result run(boolean storeEvidence, Clock clock, VerifyOptions.Progress listener) {
-        return run(new Request(false, storeEvidence), new Listener() {
-            @Override
-            public void read(long bytes) {
-                listener.read(bytes);
-            }
-        });
     }
 
     /**
