@@ -12,6 +12,9 @@ public final class ByteSize {
 
     private ByteSize() {}
 
+    /** An argument of a message that is printed as a size, in the language of the message. */
+    public record Argument(long bytes) {}
+
     /** A number with up to three digits and a unit: {@code 21.3 MB}. */
     public static String in(Locale locale, long bytes) {
         double value = bytes;

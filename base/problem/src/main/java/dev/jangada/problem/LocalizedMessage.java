@@ -35,6 +35,7 @@ public record LocalizedMessage(Message message, List<@Nullable Object> arguments
                         .map(argument -> switch (argument) {
                             case Problem problem -> problem.in(locale);
                             case LocalizedMessage other -> other.in(locale);
+                            case ByteSize.Argument size -> ByteSize.in(locale, size.bytes());
                             case Instant time -> PrintedTime.of(time);
                             case Duration duration -> PrintedTime.duration(locale, duration);
                             case null, default -> argument;

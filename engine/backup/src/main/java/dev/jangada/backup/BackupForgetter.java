@@ -2,13 +2,12 @@ package dev.jangada.backup;
 
 import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.changes.ChangeLog;
-import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
-import dev.jangada.backup.retention.HeldParts;
+import dev.jangada.backup.retention.HeldBackups;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -17,7 +16,9 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,37 +64,22 @@ public final class BackupForgetter {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
         // If the clock is behind, rules only keep more.
         Retention retention = retention(snapshots, cluster, now, false);
+        var backups = new Backups(repository, Clock.fixed(now, ZoneOffset.UTC));
+        Function<String, HeldBackups> holdsOf = name -> new HeldBackups(backups.holds(snapshots, name), policy);
         List<ChangeExpiry> changes = ChangeLog.clusters(repository, snapshots).stream()
                 .filter(name -> cluster.isEmpty() || name.equals(cluster.get()))
-                .map(name -> ChangeExpiry.plan(repository, name, retention.keepChangesSince(policy, name)))
+                .map(name -> ChangeExpiry.plan(
+                        repository,
+                        name,
+                        holdsOf.apply(name).keepChangesSince(retention.keepChangesSince(policy, name))))
                 .toList();
-        return retention.plan(
-                policy,
-                made.stream().map(Id::toString).collect(Collectors.toSet()),
-                changes,
-                policy.isEmpty() ? Map.of() : heldParts(snapshots, cluster, now));
-    }
-
-    private Map<String, List<KeepReason>> heldParts(
-            Map<Id, Snapshot> snapshots, Optional<String> cluster, Instant now) {
-        List<Backup> backups = backups(snapshots, cluster);
-        TrustedTime time = TrustedTime.of(now, backups, repository.snapshots().savedAt());
-        var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
         var held = new HashMap<String, List<KeepReason>>();
-        time.correctlyDated(backups).stream()
-                .filter(backup ->
-                        evidence.verification(backup).map(EvidenceEntry::good).orElse(true))
-                .collect(Collectors.groupingBy(Backup::cluster))
-                .values()
-                .forEach(named -> held.putAll(HeldParts.of(named, new Backups(repository)::manifest)));
-        return held;
-    }
-
-    private static List<Backup> backups(Map<Id, Snapshot> snapshots, Optional<String> cluster) {
-        return snapshots.entrySet().stream()
-                .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
-                .filter(backup -> cluster.isEmpty() || backup.cluster().equals(cluster.get()))
-                .toList();
+        if (!policy.isEmpty()) {
+            Backups.among(snapshots, cluster).stream()
+                    .collect(Collectors.groupingBy(Backup::cluster))
+                    .forEach((name, named) -> held.putAll(holdsOf.apply(name).among(named)));
+        }
+        return retention.plan(policy, made.stream().map(Id::toString).collect(Collectors.toSet()), changes, held);
     }
 
     /**
@@ -105,6 +92,12 @@ public final class BackupForgetter {
      */
     public RetentionPlan plan(Collection<Backup> named, boolean evenTheLast, Instant now) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
+        if (!evenTheLast) {
+            named.stream()
+                    .map(Backup::cluster)
+                    .distinct()
+                    .forEach(name -> HeldBackups.requireNotHeld(new Backups(repository).holds(snapshots, name), named));
+        }
         Set<String> bases = evenTheLast
                 ? Set.of()
                 : ChangeLog.clusters(repository, snapshots).stream()
@@ -122,7 +115,7 @@ public final class BackupForgetter {
 
     private Retention retention(
             Map<Id, Snapshot> snapshots, Optional<String> cluster, Instant clock, boolean corrected) {
-        List<Backup> backups = backups(snapshots, cluster);
+        List<Backup> backups = Backups.among(snapshots, cluster);
         TrustedTime time = TrustedTime.of(clock, backups, repository.snapshots().savedAt());
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
         Map<Id, String> uids = unconfirmedUids(time.correctlyDated(backups));

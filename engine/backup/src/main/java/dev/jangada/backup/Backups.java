@@ -4,6 +4,8 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.etcd.EtcdFileData;
 import dev.jangada.backup.etcd.WorkingSnapshot;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
@@ -12,6 +14,9 @@ import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EncryptedValues;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.BackupHolds;
+import dev.jangada.backup.holds.Circumstances;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.parts.BackupCreator;
 import dev.jangada.backup.parts.Verifier;
@@ -31,6 +36,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.read.SnapshotTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,10 +45,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -89,7 +98,10 @@ public final class Backups {
      * @param isNewCluster whether the user confirms that this cluster takes the place of the one in earlier backups of the same name
      */
     public CreatedBackup create(BackupRequest order, boolean isNewCluster) {
-        return BackupCreator.create(order, () -> earlier(order.cluster(), isNewCluster));
+        return BackupCreator.create(
+                order,
+                () -> earlier(
+                        order.cluster(), Circumstances.accepting(isNewCluster ? Set.of(Hold.CLUSTER) : Set.of())));
     }
 
     /**
@@ -97,13 +109,38 @@ public final class Backups {
      *
      * @param repository waits for the open repository, while the etcd snapshot is taken
      */
-    public static CreatedBackup create(Supplier<Repository> repository, BackupRequest order, boolean isNewCluster) {
-        return BackupCreator.create(order, () -> new Backups(repository.get()).earlier(order.cluster(), isNewCluster));
+    public static CreatedBackup create(
+            Supplier<Repository> repository, BackupRequest order, Circumstances circumstances) {
+        return BackupCreator.create(order, () -> new Backups(repository.get()).earlier(order.cluster(), circumstances));
     }
 
-    private BackupCreator.Earlier earlier(String cluster, boolean isNewCluster) {
-        List<Backup> before = list(Optional.of(cluster));
-        return new BackupCreator.Earlier(repository, before, clusterHistory(before), isNewCluster);
+    private BackupCreator.Earlier earlier(String cluster, Circumstances circumstances) {
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
+        return new BackupCreator.Earlier(
+                repository, among(snapshots, Optional.of(cluster)), holds(snapshots, cluster), circumstances);
+    }
+
+    /**
+     * The open holds of a cluster's backups.
+     *
+     * @param snapshots all snapshots of the repository
+     */
+    public BackupHolds holds(Map<Id, Snapshot> snapshots, String cluster) {
+        List<Backup> backups = among(snapshots, Optional.of(cluster));
+        TrustedTime time = time(backups);
+        return new BackupHolds(backups, time, isDamaged(snapshots, time), this::manifest);
+    }
+
+    private static Predicate<Backup> isDamaged(Map<Id, Snapshot> snapshots, TrustedTime time) {
+        return new EvidenceIndex(EvidenceStore.list(snapshots, Optional.empty()), time)::isDamaged;
+    }
+
+    /** The backups of one cluster or of all, among snapshots that were read already. */
+    static List<Backup> among(Map<Id, Snapshot> snapshots, Optional<String> cluster) {
+        return snapshots.entrySet().stream()
+                .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
+                .filter(backup -> cluster.isEmpty() || backup.cluster().equals(cluster.get()))
+                .toList();
     }
 
     /** Which clusters the backups of one name were taken from. */
@@ -162,14 +199,17 @@ public final class Backups {
     public Backup find(String text, Optional<String> cluster, Consumer<Problem> warn) {
         if (text.equals(LATEST)) {
             List<Problem> damaged = Collections.synchronizedList(new ArrayList<>());
-            List<Backup> backups = list(cluster, (id, problem) -> damaged.add(problem));
-            Backup latest =
-                    new LatestBackup(repository.location(), cluster, backups, damaged, time(backups)).find(warn);
-            clusterHistory(backups.stream()
-                            .filter(backup -> backup.cluster().equals(latest.cluster()))
-                            .toList())
+            Map<Id, Snapshot> snapshots = repository.snapshots().all((id, problem) -> damaged.add(problem));
+            List<Backup> backups = among(snapshots, cluster);
+            TrustedTime time = time(backups);
+            Backup latest = new LatestBackup(
+                            repository.location(), cluster, backups, damaged, time, isDamaged(snapshots, time))
+                    .find(warn);
+            holds(snapshots, latest.cluster())
+                    .history()
                     .changeAt(latest)
                     .ifPresent(change -> warn.accept(change.problem()));
+            LatestBackup.warnOfHolds(latest, backups, warn);
             return latest;
         }
         List<Backup> found = list(Optional.empty()).stream()

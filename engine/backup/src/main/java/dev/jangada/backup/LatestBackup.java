@@ -3,6 +3,7 @@ package dev.jangada.backup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Backup.Holds;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -11,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Finds the backup that {@code latest} means, and warns if it may be the wrong one: unreadable snapshot documents,
@@ -21,9 +23,15 @@ import java.util.function.Consumer;
  * @param backups the backups to choose from, oldest first
  * @param damaged the errors of snapshot documents that cannot be read
  * @param time to compare their dates with; a backup dated by a clock that was ahead is never the latest
+ * @param isDamaged whether a backup is known to be damaged; it is the latest only if no other is complete
  */
 record LatestBackup(
-        String location, Optional<String> cluster, List<Backup> backups, List<Problem> damaged, TrustedTime time) {
+        String location,
+        Optional<String> cluster,
+        List<Backup> backups,
+        List<Problem> damaged,
+        TrustedTime time,
+        Predicate<Backup> isDamaged) {
 
     /**
      * Finds the backup.
@@ -42,7 +50,16 @@ record LatestBackup(
                     ExitCode.DONE, BackupMessage.CLOCK_BEHIND, seconds(time.clock()), location, seconds(time.now())));
         }
         List<Backup> misdated = time.misdated(backups);
-        Backup latest = Backup.latest(time.correctlyDated(backups)).orElseThrow(() -> none(misdated));
+        Backup newest = Backup.latest(time.correctlyDated(backups)).orElseThrow(() -> none(misdated));
+        Backup latest = isDamaged.test(newest) ? intactBefore(newest).orElse(newest) : newest;
+        if (!latest.equals(newest)) {
+            warn.accept(new Problem(
+                    ExitCode.DONE,
+                    BackupMessage.LATEST_NOT_DAMAGED,
+                    latest.id().brief(),
+                    seconds(latest.time()),
+                    newest.id().brief()));
+        }
         if (!misdated.isEmpty()) {
             Backup last = misdated.getLast();
             warn.accept(new Problem(
@@ -58,13 +75,40 @@ record LatestBackup(
                     ExitCode.DONE, BackupMessage.LATEST_IS_PART, latest.id().brief(), latest.cluster()));
         }
         List<Backup> passed = time.correctlyDated(backups).stream()
-                .filter(backup -> backup.complete() && backup.time().isAfter(latest.time()))
+                .filter(backup -> backup.complete() && backup.time().isAfter(newest.time()))
                 .toList();
         if (!passed.isEmpty()) {
             warn.accept(new Problem(
                     ExitCode.DONE, BackupMessage.LATEST_PASSES, latest.id().brief(), passed.size()));
         }
         return latest;
+    }
+
+    private Optional<Backup> intactBefore(Backup newest) {
+        return time.correctlyDated(backups).reversed().stream()
+                .filter(backup -> backup.complete()
+                        && backup.cluster().equals(newest.cluster())
+                        && backup.part().equals(newest.part())
+                        && !isDamaged.test(backup))
+                .findFirst();
+    }
+
+    /** Warns about each thing that a backup unexpectedly lacks, and names the backup that has it. */
+    static void warnOfHolds(Backup latest, List<Backup> backups, Consumer<Problem> warn) {
+        for (Hold hold : Hold.among(latest.snapshot().tags())) {
+            hold.copy()
+                    .filter(_ -> hold.needsAttention())
+                    .flatMap(copy -> backups.stream()
+                            .filter(backup -> backup.time().equals(copy.time()))
+                            .findFirst())
+                    .ifPresent(held -> warn.accept(new Problem(
+                            ExitCode.DONE,
+                            BackupMessage.LATEST_LACKS,
+                            latest.id().brief(),
+                            hold.why(),
+                            held.sourceName(),
+                            seconds(held.time()))));
+        }
     }
 
     private static Instant seconds(Instant time) {

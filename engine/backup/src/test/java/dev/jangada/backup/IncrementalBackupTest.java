@@ -10,6 +10,7 @@ import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
+import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.parts.BackupCreator;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.backup.verify.VerifyOptions;
@@ -269,8 +270,11 @@ final class IncrementalBackupTest {
         var backups = new Backups(cached);
         var counter = new Counter();
         CreatedBackup created = BackupCreator.create(request().withProgress(counter), () -> {
-            var earlier =
-                    new BackupCreator.Earlier(cached, List.of(parent), backups.clusterHistory(List.of(parent)), false);
+            var earlier = new BackupCreator.Earlier(
+                    cached,
+                    List.of(parent),
+                    backups.holds(Map.of(parent.id(), parent.snapshot()), parent.cluster()),
+                    Circumstances.NONE);
             assertThat(uncached.forget(List.of(parent.id()))).isEmpty();
             assertThat(uncached.prune(PruneOptions.DEFAULT, _ -> true)).isPresent();
             return earlier;
@@ -320,7 +324,7 @@ final class IncrementalBackupTest {
                     return cached;
                 },
                 request,
-                false);
+                Circumstances.NONE);
         assertThat(created.backup().time()).isEqualTo(now.get());
         assertThat(file("configmaps/shop/prices.json")).contains("later");
     }
@@ -335,7 +339,7 @@ final class IncrementalBackupTest {
                                 throw failure;
                             },
                             request(),
-                            false))
+                            Circumstances.NONE))
                     .isSameAs(failure);
         } finally {
             etcd.member(0).resume();

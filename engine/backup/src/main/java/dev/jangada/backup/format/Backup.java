@@ -44,6 +44,9 @@ public record Backup(Id id, Snapshot snapshot) {
      */
     private static final String PART = "jangada-part=";
 
+    /** Prefix of the tags that say what a backup lacks, and which earlier backup has it. */
+    public static final String HOLD_PREFIX = "jangada-hold=";
+
     private static final Set<String> OWN = Set.of(TAG, EVIDENCE, COMPLETE, INCOMPLETE);
 
     /** The path of the etcd snapshot in the snapshot document. */
@@ -139,6 +142,11 @@ public record Backup(Id id, Snapshot snapshot) {
     /** Whether nothing is missing in the backup. */
     public boolean complete() {
         return snapshot.tags().contains(COMPLETE) && !snapshot.tags().contains(INCOMPLETE);
+    }
+
+    /** Whether it is complete, and every configured part could be read. */
+    public boolean isWhole() {
+        return complete() && snapshot.tags().stream().noneMatch(tag -> tag.startsWith(HOLD_PREFIX + "unread;"));
     }
 
     /** Which objects the backup holds. etcd's snapshot is always complete. */

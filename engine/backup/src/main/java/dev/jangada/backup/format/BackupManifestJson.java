@@ -199,12 +199,7 @@ public final class BackupManifestJson {
     }
 
     private static Problem recorded(ExitCode exitCode, JsonNode problem) {
-        if (problem.path("code").asText().equals(BackupMessage.CLOCK_AHEAD.code())) {
-            return new Problem(
-                    exitCode,
-                    BackupMessage.RECORDED_CLOCK_AHEAD,
-                    problem.path("why").asText());
-        }
+
         boolean partial = problem.path("code").asText().equals(PARTIAL);
         return new Problem(
                 exitCode,

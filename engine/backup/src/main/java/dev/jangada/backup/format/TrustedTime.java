@@ -52,7 +52,11 @@ public record TrustedTime(Instant clock, Instant now, Map<Id, Instant> savedAt) 
      * @param stored when the store received each snapshot, by its own clock
      */
     public static TrustedTime of(Instant clock, Collection<Backup> backups, Map<Id, Instant> stored) {
-        Map<Id, Instant> savedAt = believable(clock, backups, stored);
+        Map<Id, Instant> savedAt = new HashMap<>(believable(clock, backups, stored));
+        // A local disk has no clock of its own, but the API server has.
+        backups.forEach(backup -> NumberTag.CLOCK_ERROR
+                .in(backup.snapshot().tags())
+                .ifPresent(seconds -> savedAt.put(backup.id(), backup.time().minusSeconds(seconds))));
         var plain = new TrustedTime(clock, clock, savedAt);
         List<Backup> ahead =
                 backups.stream().filter(backup -> plain.isAhead(backup.time())).toList();

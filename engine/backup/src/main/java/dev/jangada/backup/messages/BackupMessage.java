@@ -62,6 +62,6 @@ public enum BackupMessage implements Message {
     EXPORT_FAILED,
     CLUSTER_CHANGED,
     NOT_A_NEW_CLUSTER,
-    CLOCK_AHEAD,
-    RECORDED_CLOCK_AHEAD
+    LATEST_NOT_DAMAGED,
+    LATEST_LACKS
 }

@@ -10,6 +10,10 @@ import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.format.UidTag;
+import dev.jangada.backup.holds.BackupHolds;
+import dev.jangada.backup.holds.BackupJudge;
+import dev.jangada.backup.holds.Circumstances;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.hosts.HostFilesCapture;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.concurrent.Background;
@@ -41,10 +45,9 @@ public final class BackupCreator {
      *
      * @param repository where they are, and where the new backup goes
      * @param backups all of them, oldest first
-     * @param history which clusters they were taken from
-     * @param isNewCluster whether the user confirms that the cluster has changed since
+     * @param holds their open holds
      */
-    public record Earlier(Repository repository, List<Backup> backups, ClusterHistory history, boolean isNewCluster) {
+    public record Earlier(Repository repository, List<Backup> backups, BackupHolds holds, Circumstances circumstances) {
         Optional<Backup> last() {
             return backups.reversed().stream().findFirst();
         }
@@ -148,12 +151,13 @@ public final class BackupCreator {
     }
 
     private Optional<Problem> clusterWarning(String uid) {
-        if (earlier.isNewCluster() && ClusterHistory.isCluster(uid)) {
+        boolean isNewCluster = earlier.circumstances().isNewCluster();
+        if (isNewCluster && ClusterHistory.isCluster(uid)) {
             return Optional.empty();
         }
-        return earlier.isNewCluster()
+        return isNewCluster
                 ? Optional.of(new Problem(ExitCode.DONE, BackupMessage.NOT_A_NEW_CLUSTER))
-                : earlier.history().changeTo(uid).map(ClusterChange::problem);
+                : earlier.holds().history().changeTo(uid).map(ClusterChange::problem);
     }
 
     private Snapshot snapshot(Id tree, BackupManifest manifest) {
@@ -164,6 +168,13 @@ public final class BackupCreator {
                         uid,
                         ClusterHistory.isCluster(uid) && clusterWarning(uid).isEmpty())
                 .text());
+        if (!request.isPart() || request.selection().isAll()) {
+            tags.addAll(BackupJudge.tags(
+                    earlier.holds(),
+                    manifest,
+                    circumstances(manifest),
+                    clusterWarning(uid).isPresent()));
+        }
         request.tags().stream().filter(tag -> !tags.contains(tag)).forEach(tags::add);
         return new Snapshot(
                 manifest.asOf(),
@@ -177,6 +188,12 @@ public final class BackupCreator {
                 System.getProperty("user.name", ""),
                 tags,
                 request.tool());
+    }
+
+    private Circumstances circumstances(BackupManifest manifest) {
+        return request.etcd().isPresent() && manifest.etcd().isEmpty()
+                ? earlier.circumstances().withUnreachable(Hold.ETCD)
+                : earlier.circumstances();
     }
 
     private Duration took() {

@@ -1,5 +1,6 @@
 package dev.jangada.backup.retention;
 
+import dev.jangada.backup.holds.Hold;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,19 +41,11 @@ public sealed interface KeepReason {
         }
     }
 
-    /** It has the last etcd snapshot; newer backups have none. */
-    record LastEtcd() implements KeepReason {
+    /** It has the last good copy of something that newer backups lack. */
+    record Held(Hold hold) implements KeepReason {
         @Override
         public String in(Locale locale) {
-            return RetentionMessage.KEPT_LAST_ETCD.in(locale);
-        }
-    }
-
-    /** It has the last complete copy of a host's files. */
-    record LastHostFiles(String host) implements KeepReason {
-        @Override
-        public String in(Locale locale) {
-            return RetentionMessage.KEPT_LAST_HOST_FILES.in(locale, host);
+            return RetentionMessage.KEPT_HELD.in(locale, hold.why().in(locale));
         }
     }
 
@@ -69,6 +62,11 @@ public sealed interface KeepReason {
         MISDATED(RetentionMessage.KEPT_MISDATED),
         /** The run that applies the policy has made it. */
         JUST_MADE(RetentionMessage.KEPT_JUST_MADE),
+        /** It was written last, whatever its date, and stores the open holds. */
+        LAST_WRITTEN(RetentionMessage.KEPT_LAST_WRITTEN),
+        /** It might look old only because a clock is wrong. */
+        DOUBTFUL_CLOCK(RetentionMessage.KEPT_DOUBTFUL_CLOCK),
+
         /** Recorded changes are applied to it. */
         FOR_CHANGES(RetentionMessage.KEPT_FOR_CHANGES),
         /** It was not among those that were named to be removed. */

@@ -73,7 +73,7 @@ public record Retention(
      *
      * @param made the ids of the backups that the run has made
      * @param changes the plans for the change logs
-     * @param held the backups with the last copy of a part, see {@link HeldParts}
+     * @param held the backups with the last copy of a part, see {@link HeldBackups}
      */
     public RetentionPlan plan(
             RetentionPolicy policy, Set<String> made, List<ChangeExpiry> changes, Map<String, List<KeepReason>> held) {
@@ -90,7 +90,12 @@ public record Retention(
         backups.stream()
                 .filter(backup -> bases.contains(backup.id()))
                 .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.FOR_CHANGES)));
-        return plan(kept, changes.stream().filter(log -> !log.isEmpty()).toList());
+        RetentionPlan plan =
+                plan(kept, changes.stream().filter(log -> !log.isEmpty()).toList());
+        // Evidence expires by this machine's clock.
+        return held.values().stream().anyMatch(reasons -> reasons.contains(KeepReason.Safety.DOUBTFUL_CLOCK))
+                ? new RetentionPlan(plan.kept(), plan.removed(), List.of(), plan.changes())
+                : plan;
     }
 
     /**
@@ -239,7 +244,8 @@ public record Retention(
             case LAST_VERIFIED -> RetentionMessage.LAST_VERIFIED_STAYS;
             case LAST_COMPLETE -> RetentionMessage.LAST_COMPLETE_STAYS;
             case FOR_CHANGES -> RetentionMessage.BASE_STAYS;
-            case LAST_AT_ALL, MISDATED, JUST_MADE, NO_RULE, NOT_NAMED -> RetentionMessage.LAST_STAYS;
+            case LAST_AT_ALL, LAST_WRITTEN, DOUBTFUL_CLOCK, MISDATED, JUST_MADE, NO_RULE, NOT_NAMED ->
+                RetentionMessage.LAST_STAYS;
         };
         throw new Problem(
                 ExitCode.REFUSED,

@@ -27,8 +27,10 @@ enum RetentionMessage implements Message {
     WEEKLY,
     MONTHLY,
     YEARLY,
-    KEPT_LAST_ETCD,
-    KEPT_LAST_HOST_FILES;
+    KEPT_HELD,
+    KEPT_LAST_WRITTEN,
+    KEPT_DOUBTFUL_CLOCK,
+    HELD_STAYS;
 
     /** The name of a period. */
     static RetentionMessage of(RetentionPeriod bucket) {

@@ -5,28 +5,32 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
-import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.backup.holds.Circumstances;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.store.VolumeRun;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -129,20 +133,10 @@ public final class CreateBackup implements AutoCloseable {
     public record Result(CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted) {
         /** Whether everything that was asked for is stored: all objects, and every configured host, etcd and volume. */
         public boolean isWhole() {
-            return created.backup().complete()
-                    && created.manifest().warnings().stream()
-                            .noneMatch(warning -> MISSING_PARTS.contains(warning.code()))
+            return created.backup().isWhole()
                     && volumes.map(VolumeRun::isComplete).orElse(true);
         }
     }
-
-    private static final Set<String> MISSING_PARTS = Stream.<Message>of(
-                    BackupOperationMessage.WITHOUT_ETCD,
-                    BackupOperationMessage.WITHOUT_HOSTS,
-                    BackupMessage.HOST_NOT_READ,
-                    BackupMessage.HOST_PARTLY_READ)
-            .map(Message::code)
-            .collect(Collectors.toSet());
 
     private final Cluster cluster;
     private final Request request;
@@ -152,6 +146,7 @@ public final class CreateBackup implements AutoCloseable {
     private Optional<BackupHosts> hosts = Optional.empty();
     private Optional<LiveSource> api = Optional.empty();
     private Optional<EtcdClient> etcd = Optional.empty();
+    private Optional<Duration> clockLead = Optional.empty();
 
     private CreateBackup(Cluster cluster, Request request) {
         this.cluster = cluster;
@@ -205,7 +200,7 @@ public final class CreateBackup implements AutoCloseable {
                 LiveSource live =
                         cluster.api().openAny(hosts.map(BackupHosts::all).orElse(List.of()));
                 api = Optional.of(live);
-                ClockCheck.against(live, cluster.clock()).ifPresent(warnings::add);
+                clockLead = clockLead(live);
                 live.replacedServer()
                         .ifPresent(down -> warnings.add(new Problem(
                                 ExitCode.DONE,
@@ -280,6 +275,13 @@ public final class CreateBackup implements AutoCloseable {
         }
         // A scheduled run reports when it ends.
         if (!request.isScheduled()) {
+            // The backup itself warns about parts that it could not read, and about another cluster.
+            Holds.list(repository.get(), created.backup().cluster()).stream()
+                    .filter(hold -> hold.needsAttention()
+                            && hold.reason() != HoldReason.UNREAD
+                            && hold.reason() != HoldReason.OTHER_CLUSTER)
+                    .forEach(hold -> cluster.notices()
+                            .warn(new Problem(null, ExitCode.DONE, Holds.describe(hold, cluster.hints()))));
             StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());
         }
         return new Result(
@@ -316,11 +318,46 @@ public final class CreateBackup implements AutoCloseable {
                 cluster.clock(),
                 BackupRequest.DEFAULT_PARALLELISM,
                 listener);
-        CreatedBackup created = ProveChanges.after(
-                Backups.create(repository, backup, request.isNewCluster()), cluster, repository.get());
+        CreatedBackup created =
+                ProveChanges.after(Backups.create(repository, backup, circumstances(name)), cluster, repository.get());
         // The backup may have healed known damage, or come across more.
         new CheckRepository(cluster, repository.get()).reassess().forEach(cluster.notices()::warn);
         return created;
+    }
+
+    private Circumstances circumstances(String name) {
+        var accepted = new HashSet<String>();
+        if (!request.accepted().isEmpty()) {
+            accepted.addAll(Holds.accept(cluster, repository.get(), name, request.accepted()));
+        }
+        if (request.isNewCluster()) {
+            accepted.add(Hold.CLUSTER);
+        }
+        var skipped = new HashSet<String>();
+        if (!request.reads(Input.ETCD)) {
+            skipped.add(Hold.ETCD);
+        }
+        if (!request.reads(Input.HOSTS)) {
+            skipped.add(Hold.HOSTS);
+        }
+        var unreachable = new HashSet<String>();
+        if (request.reads(Input.ETCD) && etcd.isEmpty() && !isEtcdUnconfigured()) {
+            unreachable.add(Hold.ETCD);
+        }
+        hosts.flatMap(BackupHosts::problem).ifPresent(_ -> unreachable.add(Hold.HOSTS));
+        return new Circumstances(accepted, skipped, unreachable, clockLead);
+    }
+
+    /** By how much this machine's clock is ahead of the API server's; empty if the server does not report its time. */
+    private Optional<Duration> clockLead(LiveSource live) {
+        try {
+            return new RestoreTarget(live)
+                    .now()
+                    .map(server ->
+                            Duration.between(server.time(), cluster.clock().instant()));
+        } catch (Problem reportedByTheBackup) {
+            return Optional.empty();
+        }
     }
 
     private EtcdSnapshotRequest snapshotRequest(EtcdClient client) {

@@ -16,7 +16,6 @@ import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
@@ -58,7 +57,7 @@ final class NightlySteps implements AutoCloseable {
     private boolean isRepositoryTried;
     private Optional<Instant> unfinishedRun = Optional.empty();
     private @Nullable Backup newBackup;
-    private Optional<Problem> clockAhead = Optional.empty();
+
     private @Nullable Problem prunedForSpace;
 
     NightlySteps(Cluster cluster, String name, NightlyRun.Request request, Consumer<LocalizedMessage> listener) {
@@ -197,7 +196,7 @@ final class NightlySteps implements AutoCloseable {
             });
             newBackup = created.backup();
             BackupManifest manifest = created.manifest();
-            clockAhead = ClockCheck.warningIn(manifest);
+
             Optional<Problem> incomplete = manifest.complete()
                     ? Shortfall.among(manifest.warnings())
                     : Optional.of(new Problem(
@@ -262,9 +261,7 @@ final class NightlySteps implements AutoCloseable {
 
     /** Forgets backups; with a second plan if another process has removed some meanwhile. */
     private Done forget(RetentionPolicy policy) {
-        if (clockAhead.isPresent()) {
-            return notForgotten(clockAhead);
-        }
+
         try {
             return forgetNow(policy);
         } catch (Problem problem) {

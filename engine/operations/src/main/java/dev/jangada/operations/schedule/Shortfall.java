@@ -17,7 +17,6 @@ final class Shortfall {
     private static final Set<String> WARNING_CODES = Stream.<Message>of(
                     BackupOperationMessage.WITHOUT_ETCD,
                     BackupOperationMessage.WITHOUT_HOSTS,
-                    BackupMessage.CLOCK_AHEAD,
                     BackupMessage.HOST_NOT_READ,
                     BackupMessage.HOST_PARTLY_READ,
                     BackupMessage.CLUSTER_CHANGED)

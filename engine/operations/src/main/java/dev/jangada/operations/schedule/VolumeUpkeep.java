@@ -1,6 +1,5 @@
 package dev.jangada.operations.schedule;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.backup.schedule.ScheduledRun.Done;
@@ -8,12 +7,10 @@ import dev.jangada.backup.schedule.ScheduledRun.Due;
 import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.backup.ClockCheck;
 import dev.jangada.operations.backup.ConfiguredRetention;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
-import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.settings.ScheduleSettings;
@@ -51,10 +48,7 @@ record VolumeUpkeep(
     }
 
     private Done forget(RetentionPolicy policy) {
-        Optional<Problem> clockAhead = ClockCheck.warningIn(new Backups(repository.get()).manifest(backup.get()));
-        if (clockAhead.isPresent()) {
-            return NightlySteps.notForgotten(clockAhead);
-        }
+
         ForgetBackups.Result result = ForgetBackups.plan(
                         cluster.withName(Optional.of(name)),
                         repository.get(),

@@ -6,6 +6,7 @@ import dev.jangada.volumes.exec.DumpStream;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.StoredDump;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRecord;
 import dev.jangada.volumes.store.VolumeRun.Stored;
@@ -28,11 +29,12 @@ record DumpCopy(RunContext run, Dump dump) {
     Stored store() {
         Instant started = run.clock().instant();
         String file = dump.command().fileName();
-        try (VolumeWriter writer = run.writers().write(run.origin(), Optional.empty());
+        Optional<VolumeBackup> previous = run.catalog().previous(dump.name());
+        try (VolumeWriter writer = run.writers().write(run.origin(), previous);
                 DumpStream output = dump.command().start(run.api().live())) {
             CapturedTree captured = run.capture(dump.name(), writer).stream(output, file);
             writer.dumps(started).entry(captured.node());
-            OptionalLong previousBytes = run.catalog().history(dump.name()).reversed().stream()
+            OptionalLong previousBytes = previous.stream()
                     .mapToLong(backup -> backup.summary().bytes())
                     .findFirst();
             return writer.finish(new VolumeRecord(

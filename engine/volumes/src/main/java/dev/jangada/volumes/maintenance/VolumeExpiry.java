@@ -2,12 +2,16 @@ package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.ClockDoubt;
+import dev.jangada.backup.retention.HeldBackups;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.store.Lineage;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -51,8 +55,9 @@ record VolumeExpiry(
      * @param staying the backups that are kept
      */
     Set<Id> kept(RetentionPolicy policy, List<Backup> staying) {
-        var kept = new HashSet<>(kept(policy));
-        Set<VolumeName> expired = expired(policy);
+        ClockDoubt clock = ClockDoubt.of(staying);
+        var kept = new HashSet<>(kept(policy, clock));
+        Set<VolumeName> expired = expired(policy, clock);
         histories(volume -> !expired.contains(volume.name())).forEach(history -> {
             var byEnd = new TreeMap<Instant, Id>();
             var withOwnData = new HashSet<Id>();
@@ -68,8 +73,7 @@ record VolumeExpiry(
         return kept;
     }
 
-    /** The IDs of the volume backups that a policy keeps. */
-    Set<Id> kept(RetentionPolicy policy) {
+    private Set<Id> kept(RetentionPolicy policy, ClockDoubt clock) {
         Predicate<VolumeBackup> isPartial = partial();
         List<RetentionCandidate> candidates = volumes.stream()
                 .filter(volume -> !volume.isUndoCopy())
@@ -77,23 +81,58 @@ record VolumeExpiry(
                 .toList();
         Set<String> byRules = new Retention(candidates, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, time.clock())
                 .plan(policy).kept().stream().map(kept -> kept.backup().id()).collect(Collectors.toSet());
-        Set<VolumeName> expired = expired(policy);
-        Set<Id> held = held(isPartial, since(policy).orElse(Instant.MIN));
+        Set<VolumeName> expired = expired(policy, clock);
+        var holds = new VolumeHolds(volumes, runs);
+        Set<Id> held = held(
+                holds,
+                isPartial,
+                clock.certainly(newestFullRun().map(VolumeRuns.Entry::time).orElse(Instant.EPOCH)));
+        Set<Id> lastWritten = volumes.stream()
+                .map(VolumeBackup::name)
+                .distinct()
+                .flatMap(name -> holds.lastWritten(name).stream())
+                .map(VolumeBackup::id)
+                .collect(Collectors.toSet());
+        // The clock of a manual run is not compared with any other, so only the date of a stored run proves that time
+        // has passed.
+        Instant undoSince = clock.certainly(Collections.min(List.of(
+                        time.clock(),
+                        runs.isEmpty() ? time.clock() : runs.getLast().time())))
+                .minus(MIN_KEPT);
         return volumes.stream()
                 .filter(volume -> policy.isEmpty()
                         || hasBackup(volume.origin())
+                        || held.contains(volume.id())
                         || (volume.isUndoCopy()
-                                ? volume.time().isAfter(time.clock().minus(MIN_KEPT))
-                                : (byRules.contains(volume.id().toString()) || held.contains(volume.id()))
-                                        && !expired.contains(volume.name())))
+                                ? volume.time().isAfter(undoSince)
+                                : !expired.contains(volume.name())
+                                        && (byRules.contains(volume.id().toString())
+                                                || lastWritten.contains(volume.id())
+                                                || HeldBackups.isInDoubt(volume.time(), clock, policy))))
                 .map(VolumeBackup::id)
                 .collect(Collectors.toSet());
     }
 
-    private Set<Id> held(Predicate<VolumeBackup> isPartial, Instant replacedSince) {
-        return histories(volume -> !isPartial.test(volume) && !time.isMisdated(volume.id(), volume.time())).stream()
-                .flatMap(history -> HeldVolumeData.of(history, replacedSince).stream())
-                .collect(Collectors.toSet());
+    /** The copies of the holds that have not expired by a time, and the backups that store those holds. */
+    private Set<Id> held(VolumeHolds holds, Predicate<VolumeBackup> isPartial, Instant now) {
+        var held = new HashSet<Id>();
+        holds.all().stream()
+                .filter(hold -> !hold.hasExpired(now))
+                .flatMap(hold -> holds.copy(hold).stream())
+                .forEach(copy -> {
+                    held.add(copy.id());
+                    holds.lastWritten(copy.name()).ifPresent(last -> held.add(last.id()));
+                    if (isPartial.test(copy)) {
+                        volumes.reversed().stream()
+                                .filter(volume -> volume.name().equals(copy.name())
+                                        && !volume.isUndoCopy()
+                                        && volume.time().isBefore(copy.time())
+                                        && !isPartial.test(volume))
+                                .findFirst()
+                                .ifPresent(whole -> held.add(whole.id()));
+                    }
+                });
+        return held;
     }
 
     /** Some backups of each volume, oldest first, without undo copies. */
@@ -128,7 +167,9 @@ record VolumeExpiry(
                         volume.name(),
                         volume,
                         (older, newer) -> isPartial.test(newer) && !isPartial.test(older) ? older : newer));
-        return Stream.concat(last.values().stream().map(VolumeBackup::id), held(isPartial, Instant.MAX).stream())
+        return Stream.concat(
+                        last.values().stream().map(VolumeBackup::id),
+                        held(new VolumeHolds(volumes, runs), isPartial, Instant.MAX).stream())
                 .collect(Collectors.toSet());
     }
 
@@ -145,17 +186,29 @@ record VolumeExpiry(
     }
 
     /**
-     * The volumes that no run has seen for as long as the rules reach back. The time is counted from the newest run that listed all PVCs, so
-     * nothing expires while runs fail or are switched off.
+     * The volumes that no run has seen for as long as the rules reach back. The time is counted from the newest run that listed all PVCs, so nothing expires while runs fail or are switched off.
      */
-    private Set<VolumeName> expired(RetentionPolicy policy) {
-        return since(policy).map(this::unseenSince).orElse(Set.of());
+    private Set<VolumeName> expired(RetentionPolicy policy, ClockDoubt clock) {
+        Instant now = newestFullRun().map(run -> clock.certainly(run.time())).orElse(null);
+        if (now == null) {
+            return Set.of();
+        }
+        Instant recent = now.minus(MIN_KEPT);
+        var expired = new HashSet<>(unseenSince(Collections.min(List.of(policy.reach(now), recent))));
+        // Otherwise the PVCs of daily jobs would stay for as many years as the rules reach back.
+        Set<VolumeName> unseen = unseenSince(recent);
+        histories(volume -> unseen.contains(volume.name())).stream()
+                .map(List::getLast)
+                .filter(VolumeExpiry::wasShortLived)
+                .forEach(last -> expired.add(last.name()));
+        return expired;
     }
 
-    private Optional<Instant> since(RetentionPolicy policy) {
-        return newestFullRun()
-                .map(run -> Collections.min(
-                        List.of(policy.reach(run.time()), run.time().minus(MIN_KEPT))));
+    private static boolean wasShortLived(VolumeBackup last) {
+        return last.lineage()
+                .firstSeen()
+                .filter(first -> first.plus(Lineage.SHORT_LIFE).isAfter(last.time()))
+                .isPresent();
     }
 
     private Set<VolumeName> unseenSince(Instant since) {
@@ -190,8 +243,10 @@ record VolumeExpiry(
                 kept.stream().map(volume -> volume.origin().backup()).collect(Collectors.toSet());
         // The status is made of these.
         Instant current = newestFullRun().map(VolumeRuns.Entry::time).orElse(Instant.MIN);
+        Optional<VolumeRuns.Entry> last = VolumeRuns.lastWritten(runs);
         return runs.stream()
                 .filter(run -> run.time().isBefore(current)
+                        && !last.equals(Optional.of(run))
                         && !hasBackup(run.origin())
                         && !described.contains(run.origin().backup()))
                 .toList();

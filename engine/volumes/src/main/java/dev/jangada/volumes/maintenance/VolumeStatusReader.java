@@ -33,7 +33,7 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
             TrustedTime time,
             Optional<EvidenceEntry> verification) {
         List<VolumeRuns.Entry> entries = VolumeRuns.list(snapshots, Optional.of(cluster)).stream()
-                .filter(entry -> !time.isMisdated(entry.id(), entry.time()))
+                .filter(entry -> !time.isMisdated(entry.id(), entry.time()) && !entry.isAcceptance())
                 .toList();
         if (entries.isEmpty() && maxAge.isEmpty()) {
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.jangada.volumes.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
@@ -83,12 +84,13 @@ final class RecordJson {
                 .put("finished", run.finished().toString())
                 .put("limited", run.isLimited());
         ArrayNode stored = json.putArray("stored");
-        run.stored()
-                .forEach(volume -> warnings(
-                        summary(stored.addObject(), volume.summary())
-                                .put("snapshot", volume.snapshot().toString())
-                                .put("addedBytes", volume.addedBytes()),
-                        volume.warnings()));
+        for (VolumeRun.Stored volume : run.stored()) {
+            ObjectNode entry = summary(stored.addObject(), volume.summary())
+                    .put("snapshot", volume.snapshot().toString())
+                    .put("addedBytes", volume.addedBytes());
+            warnings(entry, volume.warnings());
+            volume.holds().forEach(hold -> entry.withArrayProperty("holds").add(hold.tag()));
+        }
         missing(json.putArray("gaps"), run.gaps());
         missing(json.putArray("notCovered"), run.notCovered());
         run.failure().ifPresent(failure -> remark(json.putObject("failure"), failure));
@@ -111,7 +113,8 @@ final class RecordJson {
                                         Id.parse(volume.required("snapshot").asText()),
                                         summary(volume),
                                         volume.path("addedBytes").asLong(),
-                                        list(volume, "warnings", RecordJson::remark))),
+                                        list(volume, "warnings", RecordJson::remark),
+                                        Hold.among(list(volume, "holds", JsonNode::asText)))),
                         list(json, "gaps", RecordJson::missing),
                         list(json, "notCovered", RecordJson::missing),
                         object(json, "failure").map(RecordJson::remark)));

@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import static dev.jangada.volumes.store.Tags.tag;
 
+import dev.jangada.backup.format.NumberTag;
 import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -9,6 +10,7 @@ import dev.jangada.repository.format.Snapshot;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,10 +21,14 @@ import java.util.Optional;
  * @param tree the root of the snapshot
  * @param dumps how many database dumps it has
  * @param warnings how many warnings its record has
- * @param claimUid the UID of the PVC; empty for a dump, and in backups of older versions
+ * @param tags the tags of its snapshot; those that few callers need are parsed on request
  */
 public record VolumeBackup(
-        Id id, Id tree, Origin origin, VolumeSummary summary, int dumps, int warnings, Optional<String> claimUid) {
+        Id id, Id tree, Origin origin, VolumeSummary summary, int dumps, int warnings, List<String> tags) {
+
+    /** Dates cannot tell which backup was written last if a clock was wrong. */
+    public static final Comparator<VolumeBackup> WRITING_ORDER =
+            Comparator.comparingLong(VolumeBackup::sequence).thenComparing(VolumeBackup::time);
 
     private static final String VOLUME_TAG = "jangada-volume";
     private static final String HOOKS_TAG = "hooks";
@@ -49,7 +55,22 @@ public record VolumeBackup(
         return origin.undoOf().isPresent();
     }
 
-    static Snapshot snapshot(Origin origin, VolumeRecord record, Id tree, Optional<Id> parent) {
+    /** The UID of the PVC; empty for a dump, and in backups of older versions. */
+    public Optional<String> claimUid() {
+        return new Tags(tags).find(CLAIM_UID_KEY);
+    }
+
+    /** What it stores about the earlier backups of its volume. */
+    public Lineage lineage() {
+        return Lineage.of(tags);
+    }
+
+    long sequence() {
+        return NumberTag.sequence(tags);
+    }
+
+    static Snapshot snapshot(
+            Origin origin, VolumeRecord record, Id tree, Optional<Id> parent, Optional<Lineage> lineage) {
         VolumeSummary summary = record.summary();
         var tags = new ArrayList<>(List.of(VOLUME_TAG));
         origin.backup().ifPresent(backup -> tags.add(tag(Tags.BACKUP_KEY, backup)));
@@ -64,10 +85,8 @@ public record VolumeBackup(
         tags.add(tag("bytes", summary.bytes()));
         tags.add(tag("dumps", record.dumps().size()));
         tags.add(tag("warnings", record.warnings().size()));
-        record.claim()
-                .map(claim -> claim.tree().at("/metadata/uid").asText())
-                .filter(uid -> !uid.isEmpty())
-                .ifPresent(uid -> tags.add(tag(CLAIM_UID_KEY, uid)));
+        record.claimUid().ifPresent(uid -> tags.add(tag(CLAIM_UID_KEY, uid)));
+        lineage.map(Lineage::tags).ifPresent(tags::addAll);
         return new Snapshot(
                 summary.started(),
                 tree,
@@ -115,7 +134,7 @@ public record VolumeBackup(
                             tags.number("bytes")),
                     (int) tags.number("dumps"),
                     (int) tags.number("warnings"),
-                    tags.find(CLAIM_UID_KEY)));
+                    snapshot.tags()));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw RecordJson.damaged(id, e);
         }

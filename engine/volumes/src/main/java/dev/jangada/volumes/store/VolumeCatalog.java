@@ -44,9 +44,9 @@ public record VolumeCatalog(List<VolumeBackup> all, List<Problem> damaged) {
         return found;
     }
 
-    /** The newest backup that has the files of a volume, which the next backup compares them with. */
+    /** The backup of a volume that was written last, which the next one is compared with. */
     public Optional<VolumeBackup> previous(VolumeName name) {
-        return history(name).stream().filter(VolumeBackup::hasFiles).reduce((_, newer) -> newer);
+        return history(name).stream().max(VolumeBackup.WRITING_ORDER);
     }
 
     /** The volume backup with a snapshot ID. */

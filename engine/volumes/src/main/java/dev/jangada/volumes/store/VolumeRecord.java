@@ -31,4 +31,8 @@ public record VolumeRecord(
         dumps = List.copyOf(dumps);
         warnings = List.copyOf(warnings);
     }
+
+    Optional<String> claimUid() {
+        return claim.map(pvc -> pvc.tree().at("/metadata/uid").asText()).filter(uid -> !uid.isEmpty());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.store;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import java.time.Instant;
@@ -87,10 +88,17 @@ public record VolumeRun(
      *
      * @param snapshot the ID of its snapshot in the repository that it was written to
      * @param addedBytes by how much that repository grew
+     * @param holds the holds of the volume that were open after this backup
      */
-    public record Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings) {
+    public record Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings, List<Hold> holds) {
         public Stored {
             warnings = List.copyOf(warnings);
+            holds = List.copyOf(holds);
+        }
+
+        /** A volume without holds. */
+        public Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings) {
+            this(snapshot, summary, addedBytes, warnings, List.of());
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.jangada.volumes.store;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -9,6 +11,7 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +40,34 @@ public final class VolumeRuns {
      * @throws Problem if the record cannot be stored
      */
     public Optional<Problem> add(VolumeRun run) {
+        return add(run, List.of());
+    }
+
+    /**
+     * Ends holds, with the record of a run that has read no volume.
+     *
+     * @return why the lock could not be deleted afterwards; empty if it was
+     * @throws Problem if the record cannot be stored
+     */
+    public Optional<Problem> accept(String cluster, List<Hold> holds, String tool) {
+        Instant now = repository.clock().instant();
+        var origin = new Origin(cluster, Optional.empty(), Optional.empty(), tool);
+        return add(new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty()), holds);
+    }
+
+    private Optional<Problem> add(VolumeRun run, List<Hold> accepting) {
         var tags = new ArrayList<>(List.of(RUN_TAG));
+        List<Entry> earlier = list(Optional.of(run.origin().cluster()));
+        // A rewritten record keeps its place among the runs.
+        tags.addAll(earlier.stream()
+                .filter(entry -> accepting.isEmpty()
+                        && entry.origin().equals(run.origin())
+                        && entry.time().equals(run.started()))
+                .findFirst()
+                .map(same -> same.tags().stream()
+                        .filter(tag -> Backup.isOwn(tag) && !tag.equals(RUN_TAG))
+                        .toList())
+                .orElseGet(() -> VolumeHolds.tags(earlier, run, accepting)));
         run.origin().backup().ifPresent(backup -> tags.add(Tags.tag(Tags.BACKUP_KEY, backup)));
         tags.add(Tags.tag("volumes", run.stored().size()));
         tags.add(Tags.tag("gaps", run.gaps().size()));
@@ -83,6 +113,13 @@ public final class VolumeRuns {
                 .findFirst();
     }
 
+    /** The run that was written last, whatever its date. It stores the open holds, so it must stay. */
+    public static Optional<Entry> lastWritten(List<Entry> runs) {
+        return runs.stream()
+                .max(Comparator.comparingLong((Entry run) -> NumberTag.sequence(run.tags()))
+                        .thenComparing(Entry::time));
+    }
+
     /** The runs among snapshots of the outer repository that were read already. */
     public static List<Entry> list(Map<Id, Snapshot> snapshots, Optional<String> cluster) {
         return snapshots.entrySet().stream()
@@ -111,7 +148,8 @@ public final class VolumeRuns {
                     tags.number("gaps"),
                     tags.number("bytes"),
                     snapshot.tags().contains(LIMITED_TAG),
-                    snapshot.tags().contains(FAILED_TAG)));
+                    snapshot.tags().contains(FAILED_TAG),
+                    snapshot.tags()));
         } catch (IllegalArgumentException tagsRemovedWithRestic) {
             return Optional.empty();
         }
@@ -134,6 +172,7 @@ public final class VolumeRuns {
      * @param gaps how many could not be
      * @param bytes the size of all files that were backed up
      * @param hasFailed whether the run has a {@link VolumeRun#failure}
+     * @param tags the tags of its snapshot
      */
     public record Entry(
             Id id,
@@ -144,7 +183,13 @@ public final class VolumeRuns {
             long gaps,
             long bytes,
             boolean isLimited,
-            boolean hasFailed) {
+            boolean hasFailed,
+            List<String> tags) {
+
+        /** Whether it only records that holds were accepted. */
+        public boolean isAcceptance() {
+            return origin.backup().isEmpty() && isLimited;
+        }
 
         /** Whether the run listed and tried all PVCs that the settings select. */
         public boolean isFull() {

@@ -1,5 +1,7 @@
 package dev.jangada.volumes.store;
 
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Clock;
@@ -65,11 +67,11 @@ public final class VolumeStore {
     /**
      * Starts a volume backup, and creates the volume repository on first use. Several writers can work at the same time.
      *
-     * @param previous an earlier backup of the volume, whose unchanged files need not be read again
+     * @param previous see {@link VolumeCatalog#previous}; its unchanged files need not be read again
      * @throws Problem if the repository cannot be created or locked
      */
     public VolumeWriter write(Origin origin, Optional<VolumeBackup> previous) {
-        return new VolumeWriter(created(), created().locks().lockShared(), origin, previous);
+        return new VolumeWriter(created(), created().locks().lockShared(), origin, previous, new VolumeJudge(this));
     }
 
     /** Prepares for many volume backups. Makes no request yet. */
@@ -87,6 +89,15 @@ public final class VolumeStore {
     /** The clock for the times of volume backups and runs. */
     public Clock clock() {
         return outer.clock();
+    }
+
+    /** The open holds of a cluster's volumes. Lists the volume backups. */
+    public VolumeHolds holds(String cluster) {
+        return new VolumeHolds(catalog(Optional.of(cluster)).all(), runs().list(Optional.of(cluster)));
+    }
+
+    List<Backup> backups(String cluster) {
+        return new Backups(outer).list(Optional.of(cluster));
     }
 
     /** The records of whole runs. */

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.store;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -21,10 +22,17 @@ public final class VolumeWriter implements AutoCloseable {
     private final Repository repository;
     private final SnapshotWriter writer;
     private final Origin origin;
+    private final VolumeJudge judge;
     private final Optional<VolumeBackup> previous;
     private @Nullable DirectoryWriter dumps;
 
-    VolumeWriter(Repository repository, RepositoryLock lock, Origin origin, Optional<VolumeBackup> previous) {
+    VolumeWriter(
+            Repository repository,
+            RepositoryLock lock,
+            Origin origin,
+            Optional<VolumeBackup> previous,
+            VolumeJudge judge) {
+        this.judge = judge;
         this.repository = repository;
         this.writer = repository.writeWithMediumBuffers(lock);
         this.origin = origin;
@@ -79,9 +87,21 @@ public final class VolumeWriter implements AutoCloseable {
                         VolumeContent.RECORD_FILE,
                         NodeAttributes.of(0600, record.summary().finished()),
                         RecordJson.write(record));
-        WrittenSnapshot written =
-                writer.finish(tree -> VolumeBackup.snapshot(origin, record, tree, previous.map(VolumeBackup::id)));
-        return new VolumeRun.Stored(written.id(), record.summary(), written.storedBytes(), record.warnings());
+        WrittenSnapshot written = writer.finish(tree -> VolumeBackup.snapshot(
+                origin,
+                record,
+                tree,
+                previous.map(VolumeBackup::id),
+                origin.undoOf().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(
+                                judge.judge(record, new VolumeContent(repository, repository.tree(tree)), previous))));
+        return new VolumeRun.Stored(
+                written.id(),
+                record.summary(),
+                written.storedBytes(),
+                record.warnings(),
+                Hold.among(written.snapshot().tags()));
     }
 
     @Override

@@ -12,16 +12,19 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeWriters implements AutoCloseable {
 
     private final VolumeStore store;
+    private final VolumeJudge judge;
     private @Nullable RepositoryLock runLock;
 
     VolumeWriters(VolumeStore store) {
         this.store = store;
+        this.judge = new VolumeJudge(store);
     }
 
     /** Starts a volume backup, as {@link VolumeStore#write} does. */
     public VolumeWriter write(Origin origin, Optional<VolumeBackup> previous) {
         Repository repository = store.created();
-        return new VolumeWriter(repository, repository.locks().lockShared(runLock(repository)), origin, previous);
+        return new VolumeWriter(
+                repository, repository.locks().lockShared(runLock(repository)), origin, previous, judge);
     }
 
     private synchronized RepositoryLock runLock(Repository repository) {

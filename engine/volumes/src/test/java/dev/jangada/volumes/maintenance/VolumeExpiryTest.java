@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +55,7 @@ class VolumeExpiryTest {
     private VolumeRun.Stored store(String name, int day, Origin origin) {
         var summary = new VolumeSummary(
                 new VolumeName("shop", name), VolumeMethod.FILES, Consistency.LIVE, false, day(day), day(day), 1, 1);
-        volumes.add(new VolumeBackup(id(name + day), id("tree"), origin, summary, 0, 0, Optional.empty()));
+        volumes.add(new VolumeBackup(id(name + day), id("tree"), origin, summary, 0, 0, List.of()));
         return new VolumeRun.Stored(id(name + day), summary, 0, List.of());
     }
 
@@ -82,7 +81,8 @@ class VolumeExpiryTest {
                         gaps.size(),
                         0,
                         isLimited,
-                        hasFailed),
+                        hasFailed,
+                        List.of()),
                 Optional.of(run));
     }
 
@@ -101,7 +101,7 @@ class VolumeExpiryTest {
     }
 
     private List<String> kept(RetentionPolicy policy, int today) {
-        return names(expiry(today).kept(policy));
+        return names(expiry(today).kept(policy, List.of()));
     }
 
     private List<String> names(Set<Id> ids) {
@@ -119,65 +119,6 @@ class VolumeExpiryTest {
         runs(5, 99, List.of("a"), List.of("b"));
 
         assertThat(kept(THREE_DAYS, 99)).containsExactly("a97", "a98", "a99", "b2", "b3", "b4");
-    }
-
-    /** A run that stores the volume "a", followed by retention as in a nightly run. */
-    private void night(int day, long bytes, String claim) {
-        run(day, List.of(), List.of(), false, false);
-        var summary = new VolumeSummary(
-                new VolumeName("shop", "a"),
-                VolumeMethod.FILES,
-                Consistency.LIVE,
-                false,
-                day(day),
-                day(day),
-                Math.min(1, bytes),
-                bytes);
-        volumes.add(new VolumeBackup(id("a" + day), id("tree"), origin(day), summary, 0, 0, Optional.of(claim)));
-        Set<Id> kept = expiry(day).kept(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1));
-        volumes.removeIf(volume -> !kept.contains(volume.id()));
-    }
-
-    private List<String> stored() {
-        return names(volumes.stream().map(VolumeBackup::id).collect(Collectors.toSet()));
-    }
-
-    @Test
-    void anEmptiedVolumeKeepsItsDataUntilItReturns() {
-        night(0, 1000, "one");
-        IntStream.rangeClosed(1, 100).forEach(day -> night(day, day == 1 ? 0 : day * 4L, "one"));
-        assertThat(stored()).containsExactly("a0", "a1", "a100");
-        assertThat(names(expiry(100).last())).contains("a0");
-
-        night(101, 900, "one");
-        assertThat(stored()).containsExactly("a101");
-    }
-
-    @Test
-    void aRecreatedPvcWithLittleDataReplacesNothing() {
-        night(0, 1000, "one");
-        IntStream.rangeClosed(1, 100).forEach(day -> night(day, 300, "two"));
-        assertThat(stored()).containsExactly("a0", "a1", "a100");
-    }
-
-    @Test
-    void aRecreatedPvcOfTheSameSizeReplacesTheOldOneAfterThirtyDays() {
-        night(0, 1000, "one");
-        IntStream.rangeClosed(1, 30).forEach(day -> night(day, 1000, "two"));
-        assertThat(stored()).containsExactly("a0", "a30");
-
-        night(31, 1000, "two");
-        assertThat(stored()).containsExactly("a31");
-    }
-
-    @Test
-    void aCacheHoldsOneCopyAtMost() {
-        for (int day = 0; day < 100; day++) {
-            night(day, day % 3 == 0 ? 1000 : 0, "one");
-            assertThat(volumes)
-                    .filteredOn(volume -> volume.summary().bytes() > 0)
-                    .hasSize(1);
-        }
     }
 
     @Test
@@ -260,6 +201,8 @@ class VolumeExpiryTest {
         RetentionPolicy lastOne = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
 
         assertThat(kept(lastOne, 30)).containsExactly("a0", "a1");
+        assertThat(kept(lastOne, 32)).as("by the clock alone").containsExactly("a0", "a1");
+        run(32, List.of(), List.of("a"), false, false);
         assertThat(kept(lastOne, 32)).containsExactly("a0");
         assertThat(kept(RetentionPolicy.NONE, 32)).containsExactly("a0", "a1");
     }

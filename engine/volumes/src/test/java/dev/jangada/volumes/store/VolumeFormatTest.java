@@ -68,7 +68,7 @@ class VolumeFormatTest {
                             .asText())
                     .isEqualTo("s0:c1,c2");
             assertThat(Json.mapper().readTree(RecordJson.write(record))).isEqualTo(json("volume.json"));
-            assertThat(VolumeBackup.snapshot(files.origin(), record, files.tree(), Optional.empty())
+            assertThat(VolumeBackup.snapshot(files.origin(), record, files.tree(), Optional.empty(), Optional.empty())
                             .tags())
                     .isEqualTo(repository
                             .nested()

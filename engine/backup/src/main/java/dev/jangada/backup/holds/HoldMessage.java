@@ -1,0 +1,30 @@
+package dev.jangada.backup.holds;
+
+import dev.jangada.problem.Message;
+
+enum HoldMessage implements Message {
+    UNREAD,
+    SHRUNK,
+    REPLACED,
+    OTHER_CLUSTER,
+    WRONG_CLOCK,
+    OMITTED,
+    REMOVED,
+    TRANSIENT,
+    RECREATED,
+    TIME_JUMP,
+    THE_OBJECTS,
+    THE_ETCD,
+    THE_HOSTS,
+    THE_HOST,
+    THE_VOLUME,
+    WITHOUT_COPY,
+    WITH_COPY,
+    NOTHING_REMOVED,
+    AGES_FROM,
+    FIX_CAUSE,
+    RESTORE_OR_ACCEPT,
+    CHECK_DISK,
+    EXPIRES,
+    RELEASE
+}

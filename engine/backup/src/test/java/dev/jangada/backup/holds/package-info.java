@@ -1,0 +1,5 @@
+/** Tests of holds. */
+@NullMarked
+package dev.jangada.backup.holds;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+package dev.jangada.operations.holds;
+
+import dev.jangada.problem.Message;
+
+enum HoldsMessage implements Message {
+    NO_SUCH_HOLD
+}

@@ -1,0 +1,241 @@
+package dev.jangada.operations.holds;
+
+import static dev.jangada.operations.catalog.StoredNights.CLUSTER;
+import static dev.jangada.operations.catalog.StoredNights.night;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.retention.RetentionPeriod;
+import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.repository.format.NodeAttributes;
+import dev.jangada.repository.write.DirectoryWriter;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeContent;
+import dev.jangada.volumes.store.VolumeMethod;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRecord;
+import dev.jangada.volumes.store.VolumeRun;
+import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeSummary;
+import dev.jangada.volumes.store.VolumeWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nights of volume backups with {@code keepLast: 1} in a real repository. */
+final class VolumeHoldsTest {
+
+    private static final Map<String, Integer> DATA = Map.of("one", 4000, "two", 4000, "three", 4000);
+
+    private final StoredNights nights;
+    private final VolumeStore store;
+    private RetentionPolicy policy = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
+    private String name = "data";
+    private String uid = "first";
+    private int today = -1;
+
+    VolumeHoldsTest(@TempDir Path directory) {
+        nights = new StoredNights(directory, "");
+        store = new VolumeStore(nights.repository());
+    }
+
+    @AfterEach
+    void close() {
+        nights.close();
+    }
+
+    private void backUp(Map<String, Integer> sizes) {
+        backUp(1, Optional.of(sizes), 0);
+    }
+
+    /**
+     * @param days since the last backup
+     * @param sizes of the files, by name; empty if the PVC does not exist
+     * @param version changes the content of the files
+     */
+    private void backUp(int days, Optional<Map<String, Integer>> sizes, int version) {
+        today += days;
+        Origin origin = Origin.of(nights.backUp(today), "test");
+        Instant time = night(today).plusSeconds(60);
+        List<VolumeRun.Stored> stored =
+                sizes.stream().map(files -> store(origin, time, files, version)).toList();
+        var _ = store.runs()
+                .add(new VolumeRun(origin, time, time, false, stored, List.of(), List.of(), Optional.empty()));
+        var _ = ForgetBackups.plan(
+                        nights.cluster(),
+                        nights.repository(),
+                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ALL, Set.of()))
+                .run();
+    }
+
+    private VolumeRun.Stored store(Origin origin, Instant time, Map<String, Integer> sizes, int version) {
+        var volume = new VolumeName("shop", name);
+        NodeAttributes attributes = NodeAttributes.of(0755, time);
+        ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
+        claim.putObject("metadata").put("namespace", "shop").put("name", name).put("uid", uid);
+        try (VolumeWriter writer =
+                store.write(origin, store.catalog(Optional.of(CLUSTER)).previous(volume))) {
+            try (DirectoryWriter data = writer.root().directory(VolumeContent.DATA, attributes)) {
+                new TreeMap<>(sizes).forEach((file, size) -> {
+                    var content = new byte[size];
+                    new Random(Objects.hash(file, version)).nextBytes(content);
+                    data.file(file, attributes, content);
+                });
+            }
+            var summary = new VolumeSummary(
+                    volume,
+                    VolumeMethod.FILES,
+                    Consistency.LIVE,
+                    false,
+                    time,
+                    time,
+                    sizes.size(),
+                    sizes.values().stream().mapToLong(size -> size).sum());
+            return writer.finish(new VolumeRecord(
+                    summary,
+                    Optional.of(KubeObject.of(claim)),
+                    Optional.empty(),
+                    "node1",
+                    Optional.empty(),
+                    0,
+                    "",
+                    List.of(),
+                    List.of()));
+        }
+    }
+
+    private List<String> holds() {
+        return Holds.list(nights.repository(), CLUSTER).stream()
+                .map(hold -> hold.reason().code() + "@"
+                        + Duration.between(night(0), hold.copy().orElseThrow().time())
+                                .toDays())
+                .toList();
+    }
+
+    private void accept(String subject) {
+        var _ = Holds.accept(nights.cluster(), nights.repository(), CLUSTER, List.of(subject));
+    }
+
+    @Test
+    void anEmptiedVolumeIsHeldUntilItsFilesReturnButNotWhenItSlowlyFillsAgain() {
+        backUp(DATA);
+        backUp(Map.of());
+        for (int size = 1000; size < 6000; size = size * 3 / 2) {
+            backUp(20, Optional.of(Map.of("one", size, "two", size)), 1);
+        }
+        assertThat(holds()).containsExactly("shrunk@0");
+        assertThat(nights.volumes()).containsExactly("data@0", "data@101");
+
+        backUp(DATA);
+        assertThat(holds()).isEmpty();
+        assertThat(nights.volumes()).containsExactly("data@102");
+    }
+
+    @Test
+    void aDiskThatIsMountedAgainEndsTheHoldEvenIfAllFilesHaveChanged() {
+        backUp(DATA);
+        backUp(Map.of());
+        backUp(1, Optional.of(DATA), 1);
+        assertThat(holds()).isEmpty();
+    }
+
+    @Test
+    void aNewPvcOfTheSameSizeIsHeldUntilTheUserAcceptsIt() {
+        backUp(DATA);
+        uid = "second";
+        backUp(1, Optional.of(DATA), 1);
+        backUp(100, Optional.of(DATA), 1);
+        assertThat(holds()).containsExactly("replaced@0");
+        assertThatThrownBy(() -> accept("shop/other")).hasMessageContaining("These are held: shop/data");
+
+        accept("shop/data");
+        assertThat(holds()).isEmpty();
+        backUp(1, Optional.of(DATA), 1);
+        backUp(1, Optional.of(DATA), 1);
+        assertThat(holds()).isEmpty();
+        assertThat(nights.volumes()).containsExactly("data@103");
+    }
+
+    @Test
+    void aPvcThatWasRestoredIsHeldQuietlyForThirtyDays() {
+        backUp(DATA);
+        uid = "second";
+        backUp(DATA);
+        assertThat(holds()).containsExactly("recreated@0");
+        backUp(31, Optional.of(DATA), 0);
+        assertThat(nights.volumes()).containsExactly("data@32");
+    }
+
+    @Test
+    void aHoldOutlastsItsPvcAndCanStillBeAccepted() {
+        backUp(DATA);
+        backUp(Map.of());
+        backUp(1, Optional.empty(), 0);
+        backUp(400, Optional.empty(), 0);
+        assertThat(holds()).containsExactly("shrunk@0");
+        assertThat(nights.volumes()).contains("data@0");
+
+        accept(Holds.ALL);
+        backUp(1, Optional.empty(), 0);
+        assertThat(holds()).isEmpty();
+        assertThat(nights.volumes()).isEmpty();
+    }
+
+    @Test
+    void aCacheHoldsOneCopyAndRaisesNoAlarm() {
+        name = "build-cache";
+        for (int day = 0; day < 6; day++) {
+            backUp(1, Optional.of(day % 2 == 0 ? DATA : Map.of()), day);
+        }
+        assertThat(holds()).containsExactly("transient@4");
+        assertThat(nights.volumes()).containsExactly("build-cache@4", "build-cache@5");
+    }
+
+    @Test
+    void aVolumeWhoseFilesAreReplacedEveryNightCountsAsACache() {
+        for (int day = 0; day < 3; day++) {
+            backUp(Map.of("queue-" + day, 4000));
+        }
+        backUp(Map.of());
+        assertThat(holds()).containsExactly("transient@2");
+    }
+
+    @Test
+    void aNameThatGetsANewPvcForEachJobRaisesOneAlarm() {
+        backUp(DATA);
+        for (int day = 1; day < 4; day++) {
+            uid = "job-" + day;
+            backUp(1, Optional.of(DATA), day);
+            if (day == 1) {
+                accept("shop/data");
+            }
+        }
+        assertThat(holds()).containsExactly("transient@2");
+    }
+
+    @Test
+    void aShortLivedPvcStaysForThirtyDaysHoweverFarTheRulesReach() {
+        policy = policy.keep(RetentionPeriod.YEARLY, 1).keep(RetentionPeriod.MONTHLY, 1);
+        backUp(DATA);
+        backUp(30, Optional.empty(), 0);
+        assertThat(nights.volumes()).containsExactly("data@0");
+        backUp(1, Optional.empty(), 0);
+        assertThat(nights.volumes()).isEmpty();
+    }
+}

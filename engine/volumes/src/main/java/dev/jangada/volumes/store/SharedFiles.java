@@ -1,0 +1,93 @@
+package dev.jangada.volumes.store;
+
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.NodeName;
+import dev.jangada.repository.format.NodeType;
+import dev.jangada.repository.read.BlobReader;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** How much of an older backup of a volume is found at the same paths in a newer one. It reads directories only, one entry at a time. */
+final class SharedFiles {
+
+    private final BlobReader blobs;
+    private final long maxFiles;
+    private long files;
+    private long sameNames;
+    private long bytesInSameNames;
+    private long sameBytes;
+
+    private SharedFiles(BlobReader blobs, long maxFiles) {
+        this.blobs = blobs;
+        this.maxFiles = maxFiles;
+    }
+
+    /**
+     * Compares two backups.
+     *
+     * @param maxFiles after how many files of the older one to stop
+     * @throws Problem if a directory cannot be read
+     */
+    static SharedFiles of(StoredTree older, StoredTree newer, long maxFiles) {
+        var shared = new SharedFiles(older.repository().blobs(), maxFiles);
+        shared.compare(older.root(), Optional.of(newer.root()));
+        return shared;
+    }
+
+    /** How many files of the older backup were compared. */
+    long files() {
+        return files;
+    }
+
+    /** How many of them still exist. */
+    long sameNames() {
+        return sameNames;
+    }
+
+    /** How much of their size they still have. */
+    long bytesInSameNames() {
+        return bytesInSameNames;
+    }
+
+    /** How much of their content they still have. */
+    long sameBytes() {
+        return sameBytes;
+    }
+
+    private void compare(Node older, Optional<Node> newer) {
+        Optional<Node> same = newer.filter(node -> node.type() == older.type());
+        if (older.type() == NodeType.DIRECTORY) {
+            older.subtree()
+                    .ifPresent(directory -> compare(
+                            blobs.nodes(directory),
+                            same.flatMap(Node::subtree).map(blobs::nodes).orElse(Optional::empty)));
+        } else if (older.type() == NodeType.FILE) {
+            files++;
+            same.ifPresent(file -> count(older, file));
+        }
+    }
+
+    private void compare(Supplier<Optional<Node>> older, Supplier<Optional<Node>> newer) {
+        Optional<Node> candidate = newer.get();
+        for (Optional<Node> next = older.get(); next.isPresent() && files < maxFiles; next = older.get()) {
+            String name = next.get().name();
+            while (candidate.isPresent()
+                    && NodeName.ORDER.compare(candidate.get().name(), name) < 0) {
+                candidate = newer.get();
+            }
+            compare(next.get(), candidate.filter(node -> node.name().equals(name)));
+        }
+    }
+
+    private void count(Node older, Node newer) {
+        sameNames++;
+        bytesInSameNames += Math.min(older.size(), newer.size());
+        // Each chunk counts once, because most chunks of a block volume can be zeros.
+        var chunks = new HashSet<>(older.content());
+        int all = chunks.size();
+        chunks.retainAll(new HashSet<>(newer.content()));
+        sameBytes += all == 0 ? 0 : Math.round((double) older.size() * chunks.size() / all);
+    }
+}

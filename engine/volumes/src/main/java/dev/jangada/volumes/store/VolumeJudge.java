@@ -1,0 +1,180 @@
+package dev.jangada.volumes.store;
+
+import dev.jangada.backup.holds.BackupJudge;
+import dev.jangada.backup.holds.ClockDoubt;
+import dev.jangada.backup.holds.HoldReason;
+import dev.jangada.backup.holds.OpenHolds;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.problem.Problem;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Compares a new backup of a volume with the one before it, and decides which holds open, stay and end. Thread-safe. */
+final class VolumeJudge {
+
+    private static final Pattern CACHE_NAME = Pattern.compile("(.*[-.])?(caches?|tmp|temp|scratch)([-.].*)?");
+    private static final String CACHE_MARKER = "CACHEDIR.TAG";
+
+    /** How many files show whether the names in a volume keep changing. */
+    private static final int TURNOVER_SAMPLE = 200;
+
+    private static final int TURNOVERS_OF_A_CACHE = 2;
+
+    private final VolumeStore store;
+    private final Map<String, Listed> clusters = new ConcurrentHashMap<>();
+
+    /** What is stored of a cluster. It is listed only when a volume has a hold, or comes from a version without holds. */
+    private record Listed(VolumeHolds holds, ClockDoubt clock) {}
+
+    VolumeJudge(VolumeStore store) {
+        this.store = store;
+    }
+
+    /**
+     * The lineage of a new backup.
+     *
+     * @param previous the backup of this volume that was written last
+     */
+    Lineage judge(VolumeRecord record, VolumeContent content, Optional<VolumeBackup> previous) {
+        Instant now = record.summary().started();
+        Instant created = record.claim()
+                .flatMap(VolumeJudge::created)
+                .filter(now::isAfter)
+                .orElse(now);
+        if (previous.isEmpty()) {
+            return new Lineage(1, Optional.of(created), Optional.empty(), 0, List.of());
+        }
+        VolumeBackup last = previous.get();
+        Lineage before = last.lineage();
+        OpenHolds holds = earlierHolds(last, now);
+        boolean wasLost = holds.needAttention();
+        holds.replace(hold -> Optional.of(hold)
+                .filter(_ -> !hold.needsAttention()
+                        || cluster(last)
+                                .holds()
+                                .copy(hold)
+                                .filter(held -> hasReturned(held, record, content, last))
+                                .isEmpty()));
+        boolean isReplaced = isOtherClaim(last, record);
+        Optional<Instant> replaced = before.replaced().filter(_ -> !isReplaced);
+        int turnovers = before.turnovers();
+        if (!isReplaced
+                && record.summary().bytes() * BackupJudge.LOSS_FACTOR
+                        >= last.summary().bytes()) {
+            turnovers = turnovers(last, content);
+        } else if (last.summary().bytes() > 0) {
+            HoldReason reason = isReplaced && hasReturned(last, record, content, last)
+                    ? HoldReason.RECREATED
+                    : reason(isReplaced, wasLost || isCache(last) || (isReplaced && isReused(before, now)));
+            holds.renew(last.name().toString(), reason, VolumeHolds.copyOf(last));
+            if (isReplaced && reason != HoldReason.RECREATED) {
+                replaced = Optional.of(now);
+            }
+        }
+        if (wasLost && !holds.needAttention()) {
+            // The data is back, so the PVC was not replaced for another job.
+            replaced = Optional.empty();
+        }
+        // The age of a volume from a version without a lineage is unknown, so it must not count as short-lived.
+        Instant firstSeen = Collections.min(List.of(created, before.firstSeen().orElse(Instant.EPOCH)));
+        return new Lineage(before.sequence() + 1, Optional.of(firstSeen), replaced, turnovers, holds.all());
+    }
+
+    private OpenHolds earlierHolds(VolumeBackup last, Instant now) {
+        if (last.sequence() > 0 && last.lineage().holds().isEmpty()) {
+            return new OpenHolds(List.of(), now);
+        }
+        var holds = new OpenHolds(cluster(last).holds().of(last.name()), now);
+        holds.expire(cluster(last).clock().certainly(now));
+        return holds;
+    }
+
+    private Listed cluster(VolumeBackup volume) {
+        return clusters.computeIfAbsent(
+                volume.origin().cluster(), name -> new Listed(store.holds(name), ClockDoubt.of(store.backups(name))));
+    }
+
+    private int turnovers(VolumeBackup last, VolumeContent content) {
+        int before = last.lineage().turnovers();
+        return compare(last, content, TURNOVER_SAMPLE)
+                .filter(shared -> shared.files() > 0)
+                .map(shared -> shared.sameNames() * 2 < shared.files() ? Math.min(before + 1, TURNOVERS_OF_A_CACHE) : 0)
+                .orElse(before);
+    }
+
+    /**
+     * Half of the content must be back. Files that change all the time, such as dumps, count by their names, but only if they appear at once
+     * in the same PVC: a volume that slowly fills with new data has not got the old data back.
+     */
+    private boolean hasReturned(VolumeBackup held, VolumeRecord record, VolumeContent content, VolumeBackup last) {
+        long needed = Math.ceilDiv(held.summary().bytes(), BackupJudge.RETURN_FACTOR);
+        long bytes = record.summary().bytes();
+        boolean isSudden = last.summary().bytes() * BackupJudge.RETURN_FACTOR < bytes && !isOtherClaim(held, record);
+        return bytes >= needed
+                && compare(held, content, Long.MAX_VALUE)
+                        .filter(shared -> (isSudden ? shared.bytesInSameNames() : shared.sameBytes()) >= needed)
+                        .isPresent();
+    }
+
+    private static HoldReason reason(boolean isReplaced, boolean isExpected) {
+        if (isExpected) {
+            return HoldReason.TRANSIENT;
+        }
+        return isReplaced ? HoldReason.REPLACED : HoldReason.SHRUNK;
+    }
+
+    /** A name that gets a new PVC with other files every few days is used for one job at a time. */
+    private static boolean isReused(Lineage before, Instant now) {
+        return before.replaced()
+                .filter(time -> time.plus(Lineage.SHORT_LIFE).isAfter(now))
+                .isPresent();
+    }
+
+    private boolean isCache(VolumeBackup volume) {
+        return volume.hasFiles()
+                && (CACHE_NAME.matcher(volume.name().name()).matches()
+                        || volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE
+                        || ifReadable(() -> store.content(volume)
+                                        .files()
+                                        .find(CACHE_MARKER)
+                                        .isPresent())
+                                .orElse(false));
+    }
+
+    private boolean isOtherClaim(VolumeBackup earlier, VolumeRecord record) {
+        Optional<String> before = earlier.sequence() > 0
+                ? earlier.claimUid()
+                : earlier.claimUid()
+                        .or(() -> ifReadable(() -> store.record(earlier)).flatMap(VolumeRecord::claimUid));
+        return before.isPresent() && record.claimUid().isPresent() && !before.equals(record.claimUid());
+    }
+
+    private Optional<SharedFiles> compare(VolumeBackup older, VolumeContent newer, long maxFiles) {
+        return ifReadable(() -> SharedFiles.of(store.content(older).files(), newer.files(), maxFiles));
+    }
+
+    /** Damage in an older backup must not prevent a new one. What cannot be compared counts as lost. */
+    private static <T> Optional<T> ifReadable(Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (Problem unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Instant> created(KubeObject claim) {
+        try {
+            return Optional.of(
+                    Instant.parse(claim.tree().at("/metadata/creationTimestamp").asText()));
+        } catch (DateTimeException absent) {
+            return Optional.empty();
+        }
+    }
+}
