@@ -208,13 +208,13 @@ public final class BackupJudge {
 
     private void objects() {
         OptionalLong usual = NumberTag.USUAL_OBJECTS.in(lastTags);
-        if (manifest.complete() && !isOtherCluster) {
-            if (circumstances.isNewCluster() || circumstances.accepted().contains(Hold.OBJECTS)) {
-                holds.close(Hold.OBJECTS);
-                usual = OptionalLong.of(ObjectCount.of(manifest));
-            } else {
-                usual = OptionalLong.of(new ObjectCount(earlier, holds).judge(manifest, usual));
-            }
+        boolean isComparable = manifest.complete() && !isOtherCluster;
+        if ((circumstances.isNewCluster() && !isOtherCluster)
+                || circumstances.accepted().contains(Hold.OBJECTS)) {
+            holds.close(Hold.OBJECTS);
+            usual = OptionalLong.of(isComparable ? ObjectCount.of(manifest) : 0);
+        } else if (isComparable) {
+            usual = OptionalLong.of(new ObjectCount(earlier, holds).judge(manifest, usual));
         }
         usual.ifPresent(count -> tags.add(NumberTag.USUAL_OBJECTS.of(count)));
     }

@@ -14,4 +14,5 @@ public enum BackupOperationMessage implements Message {
     OTHER_API_SERVER,
     EVIDENCE_NOT_KEPT,
     VOLUMES_BUSY,
+    ACCEPT_WITH_SELECTION
 }

@@ -303,13 +303,17 @@ public final class CreateBackup implements AutoCloseable {
         new PendingHooks(cluster, name).finish(cluster.notices()::warn);
         var selection = new BackupSelection(
                 cluster.settings().selection(), cluster.api().overrides().namespaces());
+        boolean isPart = !request.isScheduled() && selection.isPart();
+        if (isPart && !request.accepted().isEmpty()) {
+            throw new Problem(ExitCode.USAGE, BackupOperationMessage.ACCEPT_WITH_SELECTION);
+        }
         var backup = new BackupRequest(
                 name,
                 etcd.map(this::snapshotRequest),
                 api.map(live -> live),
                 hosts.flatMap(BackupHosts::files),
                 selection.selection(api.map(LiveSource::kinds)),
-                !request.isScheduled() && selection.isPart(),
+                isPart,
                 request.tags(),
                 Stream.concat(warnings.stream(), hosts.flatMap(BackupHosts::problem).stream())
                         .toList(),
