@@ -157,6 +157,7 @@ final class ChartTest {
         assertThat(settings.cluster().kubeconfig()).contains(member.resolve("kubeconfig"));
         assertThat(settings.repository().passwordFile()).contains(member.resolve("passphrase"));
         assertThat(text).contains("keepDaily: 30");
+        assertThat(settings.schedule().expectsRecorder()).isEmpty();
         JsonNode spec = cluster.api().get(CRON_JOBS + "fleet-north").path("spec");
         assertThat(spec.at("/jobTemplate/spec/activeDeadlineSeconds").asLong())
                 .isGreaterThan(settings.schedule().timeout().toSeconds());
@@ -183,6 +184,14 @@ final class ChartTest {
         assertThat(jobPod("user-north").at("/securityContext/runAsUser").asLong())
                 .isEqualTo(1000680000);
         admit(jobPod("user-north"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, always", "false, never"})
+    void theRecorderValueTellsTheRunsWhetherToExpectOne(boolean recorder, String setting) throws IOException {
+        assertThat(helm.withChart(VALUES.replace("recorder: true", "recorder: " + recorder), "template", "fleet")
+                        .orFail())
+                .containsOnlyOnce("expectRecorder: " + setting);
     }
 
     @Test

@@ -23,6 +23,9 @@ final class NamespaceLosses {
     private static final String CLAIMS = "persistentvolumeclaims";
     private static final int MIN_CLAIMS = 3;
 
+    /** Fewer young workloads are usually an experiment. */
+    private static final int MIN_YOUNG_WORKLOADS = 3;
+
     /** A kind is nearly gone if this many objects were deleted for each one that remains. */
     private static final int MIN_DELETED_PER_REMAINING = 4;
 
@@ -31,7 +34,7 @@ final class NamespaceLosses {
     /** The time for a replacement to be created, as by {@code kubectl replace --force}. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
-    /** Younger namespaces and PVCs usually belong to tests and pipelines. */
+    /** Younger namespaces, PVCs and workloads usually belong to tests and pipelines. */
     private static final Duration MIN_AGE = Duration.ofHours(1);
 
     private static final int MAX_DELETIONS = 5_000;
@@ -40,7 +43,7 @@ final class NamespaceLosses {
     private final ObjectCounts counts;
     private final SequencedSet<Deletion> deletions = new LinkedHashSet<>();
 
-    /** The namespaces and PVCs that were created last, oldest first. */
+    /** The namespaces, PVCs and workloads that were created last, oldest first. */
     private final SequencedMap<ObjectName, Instant> young = new LinkedHashMap<>();
 
     /** The namespaces with deletions that were not judged yet. */
@@ -55,7 +58,7 @@ final class NamespaceLosses {
     }
 
     void created(ObjectName object, Instant time) {
-        if (object.isNamespace() || object.resource().equals(CLAIMS)) {
+        if (object.isNamespace() || object.resource().equals(CLAIMS) || WORKLOADS.contains(object.resource())) {
             young.putLast(object, time);
             if (young.size() > MAX_YOUNG_OBJECTS) {
                 young.pollFirstEntry();
@@ -111,7 +114,11 @@ final class NamespaceLosses {
         var decisive = new ArrayList<Deletion>();
         List<Deletion> workloads =
                 together(all, deletion -> WORKLOADS.contains(deletion.object().resource()));
-        if (counts.remaining(namespace, WORKLOADS, revision).stream().anyMatch(left -> workloads.size() > left)) {
+        boolean isApplication = workloads.size() >= MIN_YOUNG_WORKLOADS
+                || workloads.stream().anyMatch(deletion -> !isYoung(deletion.object(), deletion.time()));
+        if (isApplication
+                && counts.remaining(namespace, WORKLOADS, revision).stream()
+                        .anyMatch(left -> workloads.size() > left)) {
             decisive.addAll(workloads);
         }
         List<Deletion> claims = together(

@@ -99,11 +99,14 @@ class NamespaceLossesTest {
         create("deployments/shop/v2-", 2);
         etcd.delete("deployments/shop/v1-", 2);
         etcd.pass(1000);
+        etcd.pass(3600);
         // kubectl replace --force
         etcd.delete("deployments/shop/v2-", 2);
         etcd.pass(2);
         create("deployments/shop/v2-", 2);
         etcd.pass(100);
+        create("deployments/default/try", 2);
+        etcd.delete("deployments/default/try", 2);
         etcd.delete("jobs/shop/j", 30);
         etcd.delete("replicasets/shop/r", 30);
 
@@ -121,13 +124,13 @@ class NamespaceLossesTest {
     @Test
     void aBackupThatIsCountedLateIncludesTheChangesSince() {
         long revision = etcd.revision;
-        create("deployments/shop/new", 2);
+        create("deployments/shop/new", 3);
         backUp(revision, Map.of("deployments.apps", 1));
         etcd.delete("deployments/shop/old");
         etcd.pass(100);
         assertThat(reported).isEmpty();
 
-        etcd.delete("deployments/shop/new", 2);
+        etcd.delete("deployments/shop/new", 3);
         etcd.pass(5);
         assertThat(reported).hasSize(1);
     }
