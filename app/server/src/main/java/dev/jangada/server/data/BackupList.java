@@ -6,6 +6,7 @@ import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.BrowseRepository;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,12 @@ public record BackupList(
     /** The newest backup, complete or not; one with a wrong date does not count. */
     public Optional<ListedBackup> newest() {
         return backups.stream().filter(backup -> !backup.isMisdated()).findFirst();
+    }
+
+    /** Whether a backup is known to lack something. */
+    public boolean isPartial(Backup backup) {
+        return backups.stream()
+                .anyMatch(listed -> listed.backup().id().equals(backup.id()) && listed.state() == BackupState.PARTIAL);
     }
 
     /** Whether a restore of one of these backups, or of a moment after it, has succeeded since a time. */

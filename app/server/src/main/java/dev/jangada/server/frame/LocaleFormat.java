@@ -87,7 +87,10 @@ public record LocaleFormat(Locale locale, ZoneId zone, Instant now, UnaryOperato
 
     /** A message at the beginning of a line, with a capital letter. */
     public String beginning(Message message) {
-        String text = text(message);
+        return capitalized(text(message));
+    }
+
+    String capitalized(String text) {
         int second = text.offsetByCodePoints(0, 1);
         return text.substring(0, second).toUpperCase(locale) + text.substring(second);
     }

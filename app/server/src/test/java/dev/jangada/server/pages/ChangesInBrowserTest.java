@@ -45,6 +45,7 @@ class ChangesInBrowserTest {
                 tab.open(links.getLast());
                 tab.await("Namespace shop was deleted");
                 Looks.inBothLanguages(tab, server.address() + "/?", "overview-incident");
+                assertThat(tab.text()).containsOnlyOnce("Namespace shop").contains("What is protected");
                 Looks.inBothLanguages(tab, server.address() + "/changes?", "changes");
                 assertThat(tab.heading()).startsWith("2 mass deletions");
                 assertThat(tab.text())

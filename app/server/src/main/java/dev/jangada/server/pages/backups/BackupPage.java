@@ -47,6 +47,7 @@ import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageHandler;
+import dev.jangada.server.frame.ProtectionTable;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.Sentences;
 import dev.jangada.server.frame.StatePages;
@@ -262,7 +263,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                             // Of a newer version.
                             default -> code;
                         }),
-                        p(link(Section.OVERVIEW.address().at("protection"), BackupsMessage.NOT_IN_IT_HINT)));
+                        p(link(Section.OVERVIEW.address().at(ProtectionTable.ID), BackupsMessage.NOT_IN_IT_HINT)));
     }
 
     private static Html doneWithIt(LocaleFormat format, BackupDetails details) {

@@ -53,5 +53,6 @@ enum ChangesPageMessage implements Message {
     UPDATED,
     TERMINATING,
     DELETED,
-    SWITCHED_OFF
+    SWITCHED_OFF,
+    RESTORE_IT
 }

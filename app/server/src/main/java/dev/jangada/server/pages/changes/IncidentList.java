@@ -38,25 +38,30 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
     /** More names would not fit into an address; the form then lists the namespaces that differ. */
     private static final int MAX_LINKED_NAMES = 50;
 
-    /** The note on the overview about the newest incident; nothing once a restore has followed it. */
-    public Optional<Html> note(Optional<BackupList> backups) {
-        List<Incident> unhandled = summary.incidents().stream()
+    /** The incidents that no restore has followed, newest first. */
+    public List<Incident> unhandled(Optional<BackupList> backups) {
+        return summary.incidents().stream()
                 .filter(incident -> backups.filter(list -> list.hasRestoreSince(incident.started()))
                         .isEmpty())
                 .toList();
-        if (unhandled.isEmpty()) {
-            return Optional.empty();
-        }
+    }
+
+    /**
+     * The note on the overview about the newest of some incidents.
+     *
+     * @param isHeadline whether the headline of the page names it already
+     */
+    public Html note(List<Incident> unhandled, boolean isHeadline) {
         Incident newest = unhandled.getFirst();
-        return Optional.of(Note.WARN.section(
+        return Note.WARN.section(
                 "incident",
-                newest.title(),
+                isHeadline ? ChangesPageMessage.RESTORE_IT : newest.title(),
                 facts(newest),
                 tag(
                         "p.actions",
                         summary.source(newest.lastGood())
                                 .map(source -> button(restore(newest, source), ChangesPageMessage.PLAN_RESTORE)),
-                        link(Section.CHANGES.address(), text(ChangesPageMessage.SEE_ALL, unhandled.size() - 1)))));
+                        link(Section.CHANGES.address(), text(ChangesPageMessage.SEE_ALL, unhandled.size() - 1))));
     }
 
     /** @param isAllKnown whether everything up to now was recorded and could be read */

@@ -1,7 +1,14 @@
 package dev.jangada.server.pages.overview;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.fact;
+import static dev.jangada.server.frame.PageParts.facts;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.Evidence;
@@ -11,6 +18,7 @@ import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.EtcdStatus;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.HostStatus;
 import dev.jangada.backup.status.HostsStatus;
 import dev.jangada.backup.status.OverallStatus;
@@ -18,7 +26,6 @@ import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.MemberStatus;
-import dev.jangada.operations.source.CommandHints;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Section;
@@ -28,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The three questions that matter, with their answers: is the cluster healthy, is there a good backup, does restoring work? What is not
@@ -36,9 +44,15 @@ import java.util.Set;
  * @param format the reader's language
  * @param status what is known
  * @param isWhole whether everything was asked; else the missing parts come soon
- * @param hints writes commands
+ * @param isPartial whether a backup lacks something
+ * @param hasMassDeletion whether the page shows one
  */
-record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, CommandHints hints) {
+record Answers(
+        LocaleFormat format,
+        ClusterStatus status,
+        boolean isWhole,
+        Predicate<Backup> isPartial,
+        boolean hasMassDeletion) {
 
     private static final Set<Area> OF_THE_CLUSTER = Set.of(
             Area.API, Area.NODES, Area.ETCD, Area.HOSTS, Area.CERTIFICATES, Area.OBJECTS, Area.RESTORES, Area.RECOVERY);
@@ -80,8 +94,9 @@ record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, Comma
         if (status.verdict() == OverallStatus.DOWN) {
             return Mark.BAD.with(OverviewMessage.IS_DOWN);
         }
-        if (findings.stream()
-                .anyMatch(one -> one.isIncident() || (one.severity() != Severity.NOTE && !one.isUnknown()))) {
+        if (hasMassDeletion
+                || findings.stream()
+                        .anyMatch(one -> one.isIncident() || (one.severity() != Severity.NOTE && !one.isUnknown()))) {
             return Mark.WARN.with(OverviewMessage.NEEDS_ATTENTION);
         }
         return findings.stream().anyMatch(StatusFinding::isUnknown)
@@ -149,7 +164,7 @@ record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, Comma
                                         OverviewMessage.NEWEST,
                                         toBackup(newest),
                                         ", ",
-                                        newest.complete()
+                                        newest.complete() && !isPartial.test(newest)
                                                 ? OverviewMessage.NEWEST_COMPLETE
                                                 : OverviewMessage.NEWEST_PARTIAL)),
                         fact(
@@ -173,6 +188,11 @@ record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, Comma
         if (!backups.failedVerification().isEmpty() && !backups.isUsableVerified()) {
             return Mark.BAD.with(
                     backups.usable().isPresent() ? OverviewMessage.DAMAGE_FOUND : OverviewMessage.ALL_DAMAGED);
+        }
+        if (backups.verified().filter(isPartial).isPresent()) {
+            return Mark.PARTIAL.with(text(
+                    OverviewMessage.YES_PARTIAL,
+                    format.age(backups.verified().get().time())));
         }
         if (backups.verified().isPresent()) {
             return (isOld ? Mark.WARN : Mark.OK)
@@ -205,20 +225,9 @@ record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, Comma
                 p(restoreWorks(backups)),
                 facts(
                         drill.map(entry -> fact(OverviewMessage.LAST_DRILL, drill(entry))),
-                        tested.filter(_ -> !tested.equals(drill))
-                                .map(entry -> fact(
-                                        entry.kind() == Evidence.Kind.DRILL
-                                                ? OverviewMessage.LAST_PASSED_DRILL
-                                                : OverviewMessage.REHEARSED,
-                                        done(entry))),
-                        backups.restored().map(entry -> fact(OverviewMessage.LAST_RESTORE, done(entry)))),
-                when(
-                        tested.isEmpty() && drill.isEmpty(),
-                        tag(
-                                "p.small",
-                                OverviewMessage.DRILL_HINT,
-                                " ",
-                                code(hints.command("jangada", "backup", "drill")))));
+                        tested.filter(entry -> entry.kind() != Evidence.Kind.DRILL)
+                                .map(entry -> fact(OverviewMessage.REHEARSED, done(entry))),
+                        backups.restored().map(entry -> fact(OverviewMessage.LAST_RESTORE, done(entry)))));
     }
 
     private Html restoreWorks(BackupStatus backups) {
@@ -228,8 +237,7 @@ record Answers(LocaleFormat format, ClusterStatus status, boolean isWhole, Comma
         if (backups.failedRehearsal().isPresent()) {
             return Mark.WARN.with(OverviewMessage.REHEARSAL_FAILED);
         }
-        boolean isOverdue = status.findings().stream()
-                .anyMatch(finding -> finding.sentence().code().equals("drill-too-old"));
+        boolean isOverdue = status.findings().stream().anyMatch(finding -> finding.type() == FindingType.DRILL_TOO_OLD);
         return backups.rehearsed()
                 .map(entry -> (isOverdue ? Mark.WARN : Mark.OK)
                         .with(text(OverviewMessage.REHEARSED_AGO, format.age(entry.begun()))))

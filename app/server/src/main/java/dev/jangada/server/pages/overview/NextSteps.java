@@ -1,17 +1,30 @@
 package dev.jangada.server.pages.overview;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.EtcdStatus;
+import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.status.DiagnosedStatus;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.LocaleFormat;
+import dev.jangada.server.frame.Mark;
+import dev.jangada.server.frame.ProtectionTable;
 import dev.jangada.server.frame.Sentences;
+import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import java.util.Comparator;
 import java.util.List;
@@ -23,13 +36,24 @@ final class NextSteps {
 
     private NextSteps() {}
 
-    static Html of(LocaleFormat format, ClusterStatus status, Optional<DiagnosedStatus> diagnosed, CommandHints hints) {
+    /** @param hasMassDeletion whether the page shows one, with its own next step */
+    static Html of(
+            LocaleFormat format,
+            ClusterStatus status,
+            Optional<DiagnosedStatus> diagnosed,
+            CommandHints hints,
+            boolean hasMassDeletion) {
         OverviewMessage heading = OverviewMessage.NEXT;
         Optional<Diagnosis> diagnosis = diagnosed
                 .map(DiagnosedStatus::diagnosis)
                 .filter(found -> !found.causes().isEmpty());
-        if (status.findings().isEmpty() && diagnosis.isEmpty()) {
-            return section("next", heading, p(OverviewMessage.NOTHING_TO_DO));
+        List<Layer> off = status.protection().rows().stream()
+                .filter(row ->
+                        row.state() == State.OFF && row.next(hints::command).isPresent())
+                .map(Protection.Row::layer)
+                .toList();
+        if (status.findings().isEmpty() && diagnosis.isEmpty() && off.isEmpty()) {
+            return when(!hasMassDeletion, section("next", heading, p(OverviewMessage.NOTHING_TO_DO)));
         }
         // A recovery stops etcd on purpose, and planning another one is the wrong advice.
         boolean needsRecovery = Headline.isDown(status, StatusFinding.Area.ETCD)
@@ -46,7 +70,22 @@ final class NextSteps {
                 diagnosis
                         .map(found -> CauseList.of(format, found, hints))
                         .orElseGet(() -> needsRecovery ? recovery(format, status, hints) : Html.NONE),
-                ordered.isEmpty() ? Html.NONE : FindingList.of(format, ordered));
+                ordered.isEmpty() ? Html.NONE : FindingList.of(format, ordered),
+                // During an outage, nothing should distract from the repair.
+                when(!off.isEmpty() && status.verdict() != OverallStatus.DOWN, turnOn(format, off)));
+    }
+
+    private static Html turnOn(LocaleFormat format, List<Layer> off) {
+        return tag(
+                "ul.todo",
+                tag(
+                        "li",
+                        Mark.GONE.icon(),
+                        tag(
+                                "div",
+                                tag("h3", OverviewMessage.TURN_ON),
+                                p(text(OverviewMessage.ARE_OFF, ProtectionTable.names(format, off)))),
+                        tag("a.button.go", attr("href", Address.here(ProtectionTable.ID)), OverviewMessage.SEE_HOW)));
     }
 
     private static boolean isRecovery(StatusFinding finding) {

@@ -61,7 +61,6 @@ enum OverviewMessage implements Message {
     REHEARSED,
     LAST_RESTORE,
     TOOK,
-    DRILL_HINT,
     FIND,
     FIND_NAME,
     SEARCH,
@@ -101,5 +100,10 @@ enum OverviewMessage implements Message {
     DRILL_RESULT_PASSED,
     DRILL_RESULT_FAILED,
     DRILL_RESULT_NOT_RUN,
-    LAST_PASSED_DRILL
+    PROTECTION,
+    OFF_COUNT,
+    TURN_ON,
+    ARE_OFF,
+    SEE_HOW,
+    YES_PARTIAL
 }

@@ -2,9 +2,18 @@ package dev.jangada.server.pages.overview;
 
 import static dev.jangada.server.frame.Forms.*;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.commandIfLost;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.tag;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.incident.LogSummary;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.OverallStatus;
@@ -18,6 +27,7 @@ import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageHandler;
+import dev.jangada.server.frame.ProtectionTable;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.Sentences;
 import dev.jangada.server.frame.StatePages;
@@ -29,6 +39,7 @@ import dev.jangada.server.pages.changes.IncidentList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,9 +69,9 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 : Optional.empty();
         Optional<CachedValue.Known<LogSummary>> changes =
                 backups.map(_ -> data.changes().recent().since(earliest, BACKUP_LIST_TIMEOUT));
-        Optional<Html> incident = changes.flatMap(CachedValue.Known::value)
-                .flatMap(summary ->
-                        new IncidentList(format, data, summary).note(backups.flatMap(CachedValue.Known::value)));
+        Optional<MassDeletion> incident = changes.flatMap(CachedValue.Known::value)
+                .flatMap(summary -> MassDeletion.in(
+                        new IncidentList(format, data, summary), backups.flatMap(CachedValue.Known::value)));
         boolean isBeingRead = status.isBeingRead()
                 || changes.filter(CachedValue.Known::isBeingRead).isPresent()
                 || backups.filter(CachedValue.Known::isBeingRead).isPresent();
@@ -71,14 +82,14 @@ public record OverviewPage(ClusterData data) implements PageHandler {
     /**
      * What the page shows.
      *
-     * @param incident the note about a recent mass deletion, if there is one
+     * @param incident a recent mass deletion, if there is one
      * @param isBeingRead whether parts are replaced soon; then there is no form, because what is typed would be lost
      */
     private Html content(
             PageContext context,
             CachedValue.Known<ClusterStatus> known,
             Optional<CachedValue.Known<BackupList>> backups,
-            Optional<Html> incident,
+            Optional<MassDeletion> incident,
             boolean isBeingRead) {
         LocaleFormat format = context.format();
         UnaryOperator<ClusterStatus> shown = context.may(Role.VIEW) ? UnaryOperator.identity() : QuotedErrors::hiddenIn;
@@ -98,7 +109,12 @@ public record OverviewPage(ClusterData data) implements PageHandler {
         if (known.value().isEmpty()) {
             return head(Mark.RUN.headline(OverviewMessage.BEING_ASKED), p(OverviewMessage.BEING_ASKED_HINT));
         }
-        ClusterStatus status = shown.apply(known.value().get());
+        ClusterStatus found = shown.apply(known.value().get());
+        ClusterStatus status =
+                incident.map(deletion -> deletion.withoutRepeats(found)).orElse(found);
+        // The status does not know which backups lack volumes.
+        Predicate<Backup> isPartial =
+                backup -> list.filter(all -> all.isPartial(backup)).isPresent();
         // Of a part, nothing can be said yet: what is missing may be what is wrong.
         boolean isWhole = known.isWhole();
         String command = data.commandLine("status");
@@ -106,26 +122,37 @@ public record OverviewPage(ClusterData data) implements PageHandler {
         return Html.all(
                 head(
                         isWhole
-                                ? Headline.of(format, status, incident.isPresent())
+                                ? Headline.of(format, status, incident.map(MassDeletion::title), isPartial)
                                 : Mark.RUN.headline(OverviewMessage.BEING_ASKED),
                         CheckAgain.line(
                                 format,
                                 Address.of(),
                                 known.value().filter(_ -> known.isWhole()).map(ClusterStatus::at),
                                 known.isBeingRead())),
-                incident,
+                incident.map(deletion ->
+                        deletion.note(isWhole && !isDown && status.incident().isEmpty())),
                 isWhole
                         ? NextSteps.of(
                                 format,
                                 status,
                                 data.diagnosed(known.value().get())
-                                        .map(found -> new DiagnosedStatus(status, found.diagnosis(), found.wal())),
-                                data.cluster().hints())
+                                        .map(checked ->
+                                                new DiagnosedStatus(status, checked.diagnosis(), checked.wal())),
+                                data.cluster().hints(),
+                                incident.isPresent())
                         : Html.NONE,
-                new Answers(format, status, isWhole, data.cluster().hints()).all(),
+                new Answers(format, status, isWhole, isPartial, incident.isPresent()).all(),
+                isWhole ? protection(format, status) : Html.NONE,
                 isBeingRead || list.isEmpty() ? Html.NONE : find(),
                 backups.map(nights -> StatePages.part(OverviewMessage.WEEKS, () -> nights(format, nights))),
                 isDown ? commandIfLost(command) : command(command));
+    }
+
+    private Html protection(LocaleFormat format, ClusterStatus status) {
+        return sheet(
+                ProtectionTable.ID,
+                OverviewMessage.PROTECTION,
+                new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true));
     }
 
     private static Html find() {
