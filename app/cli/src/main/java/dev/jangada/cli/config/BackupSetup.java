@@ -1,12 +1,12 @@
 package dev.jangada.cli.config;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.repository.NewRepository;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.access.RepositoryOpener;
+import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -53,12 +53,11 @@ record BackupSetup(Jangada jangada, RepositoryOpener opener, Map<Setting, String
                 throw new Problem(problem, ExitCode.REFUSED, ConfigMessage.SETUP_NEEDS_PASSPHRASE, opener.location());
             }
             try (Repository repository = opener.open()) {
-                List<String> names = new Backups(repository)
-                        .list(Optional.empty()).stream()
-                                .map(Backup::cluster)
-                                .distinct()
-                                .sorted()
-                                .toList();
+                List<String> names = RepositoryCatalog.of(repository).backups(Optional.empty()).stream()
+                        .map(Backup::cluster)
+                        .distinct()
+                        .sorted()
+                        .toList();
                 String name = values.getOrDefault(Setting.CLUSTER_NAME, "");
                 if (!names.isEmpty() && !names.contains(name)) {
                     jangada.terminal().note(ConfigMessage.SETUP_OTHER_NAMES, name, String.join(", ", names));

@@ -5,6 +5,7 @@ import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.BrowseRepository;
@@ -20,17 +21,20 @@ import java.util.Optional;
  * @param evidence what was done with backups, also with those that were removed since, the oldest first
  * @param damaged how many snapshot documents cannot be read, each of which may be a backup
  * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
+ * @param holds the last good copies that retention keeps
  */
 public record BackupList(
         String location,
         List<ListedBackup> backups,
         List<EvidenceEntry> evidence,
         int damaged,
-        Optional<ClusterChange> clusterChange) {
+        Optional<ClusterChange> clusterChange,
+        List<Hold> holds) {
 
     public BackupList {
         backups = List.copyOf(backups);
         evidence = List.copyOf(evidence);
+        holds = List.copyOf(holds);
     }
 
     /** Reads the list. */
@@ -52,7 +56,8 @@ public record BackupList(
                 listed,
                 index.entries(),
                 listing.damaged().size(),
-                listing.clusterChange());
+                listing.clusterChange(),
+                listing.holds(cluster));
     }
 
     /** The newest backup, complete or not; one with a wrong date does not count. */

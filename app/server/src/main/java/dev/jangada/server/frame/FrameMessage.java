@@ -65,5 +65,7 @@ enum FrameMessage implements Message {
     VOLUMES,
     DRILLS,
     DONE,
-    TO_DO
+    TO_DO,
+    HOLDS,
+    HOLDS_HINT
 }

@@ -89,7 +89,7 @@ class NightTest {
                         .reversed())
                 .toList();
         return Night.of(
-                new BackupList("here", newestFirst, evidence, 0, Optional.empty()),
+                new BackupList("here", newestFirst, evidence, 0, Optional.empty(), List.of()),
                 RECIFE,
                 TODAY,
                 Settings.DEFAULT.schedule(),
@@ -158,9 +158,11 @@ class NightTest {
         var whole = backup(TODAY.minusDays(2), BackupState.VERIFIED, Backup.COMPLETE);
         var partial = backup(TODAY.minusDays(1), BackupState.PARTIAL, Backup.INCOMPLETE);
         var limited = backup(TODAY, BackupState.VERIFIED, Backup.COMPLETE, "jangada-part=0123456789abcdef");
-        assertThat(new BackupList("here", List.of(limited, partial, whole), List.of(), 0, Optional.empty()).latest())
+        assertThat(new BackupList("here", List.of(limited, partial, whole), List.of(), 0, Optional.empty(), List.of())
+                        .latest())
                 .hasValue(whole.backup());
-        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, Optional.empty()).latest())
+        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, Optional.empty(), List.of())
+                        .latest())
                 .hasValue(limited.backup());
     }
 
@@ -196,7 +198,12 @@ class NightTest {
                 usual.timeout(),
                 usual.expectsRecorder());
         var list = new BackupList(
-                "here", List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)), List.of(), 0, Optional.empty());
+                "here",
+                List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)),
+                List.of(),
+                0,
+                Optional.empty(),
+                List.of());
         assertThat(Night.of(list, RECIFE, TODAY, weekly, Settings.DEFAULT.retention()))
                 .noneMatch(night -> night.state() == State.MISSING);
     }

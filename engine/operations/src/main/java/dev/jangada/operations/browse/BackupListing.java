@@ -8,11 +8,15 @@ import dev.jangada.backup.evidence.MonthReport;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.holds.Holds;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -24,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The backups of one cluster or of all, as they were listed at one time, with their audit records and volume runs. Not thread-safe. */
@@ -77,6 +82,11 @@ public final class BackupListing {
     /** Present if the newest backups were taken from another cluster than older ones, and that is unconfirmed. */
     public Optional<ClusterChange> clusterChange() {
         return store.clusterHistory(backups).change();
+    }
+
+    /** The open holds of a cluster, those that need attention first. */
+    public List<Hold> holds(String cluster) {
+        return Holds.list(catalog.repository(), catalog.snapshots(), cluster);
     }
 
     /** Whether volumes were ever backed up, or that was tried. */
@@ -135,6 +145,15 @@ public final class BackupListing {
         var flaws = new ArrayList<Flaw>();
         if (!backup.complete()) {
             flaws.add(Flaw.GAPS);
+        } else if (!backup.isWhole()) {
+            flaws.add(Flaw.PART_MISSING);
+        }
+        boolean hasShrunk = Stream.concat(
+                        Hold.among(backup.snapshot().tags()).stream(),
+                        VolumeHolds.recorded(volumeTotals(backup).stream().toList()).stream())
+                .anyMatch(hold -> hold.reason() == HoldReason.SHRUNK || hold.reason() == HoldReason.REPLACED);
+        if (hasShrunk) {
+            flaws.add(Flaw.SHRUNK);
         }
         if (volumeTotals(backup).filter(run -> !run.isComplete()).isPresent()) {
             flaws.add(Flaw.VOLUMES_FAILED);

@@ -7,5 +7,6 @@ enum BrowseMessage implements Message {
     FLAW_PART_MISSING,
     FLAW_VOLUMES_FAILED,
     FLAW_VOLUMES_DAMAGED,
-    FLAW_VOLUMES_MISSING
+    FLAW_VOLUMES_MISSING,
+    FLAW_SHRUNK
 }

@@ -9,6 +9,8 @@ public enum Flaw implements Coded {
     GAPS("gaps", BrowseMessage.FLAW_GAPS),
     /** It lacks an etcd snapshot or a host that the settings ask for. */
     PART_MISSING("part-missing", BrowseMessage.FLAW_PART_MISSING),
+    /** It has far fewer objects, or far less of a volume, than the last good backup before it. */
+    SHRUNK("shrunk", BrowseMessage.FLAW_SHRUNK),
     /** Its volume run did not store all volumes. */
     VOLUMES_FAILED("volumes-failed", BrowseMessage.FLAW_VOLUMES_FAILED),
     /** The newest verification of its volume data found damage. */

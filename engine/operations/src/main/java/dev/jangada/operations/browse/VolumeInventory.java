@@ -1,6 +1,7 @@
 package dev.jangada.operations.browse;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
@@ -54,6 +55,8 @@ public record VolumeInventory(
         LOST,
         /** The newest attempt failed. */
         FAILED,
+        /** Its newest backup lacks most of the data, so an older one is held. */
+        HELD,
         /** It was never backed up. */
         NO_BACKUP,
         /** Its newest backup is older than the schedule allows. */
@@ -75,11 +78,30 @@ public record VolumeInventory(
      *
      * @param reason why it failed or was skipped
      * @param copies its backups, newest first
+     * @param hold why retention keeps one of them
      */
-    public record Volume(VolumeName name, State state, Optional<Remark> reason, List<Copy> copies) {
+    public record Volume(
+            VolumeName name, State state, Optional<Remark> reason, List<Copy> copies, Optional<Hold> hold) {
 
         public Volume {
             copies = List.copyOf(copies);
+        }
+
+        /** The backup to restore from: the last good one while newer ones are doubtful, otherwise the newest. */
+        public Optional<Copy> best() {
+            return hold.filter(Hold::needsAttention)
+                    .flatMap(Hold::copy)
+                    .flatMap(held -> copies.stream()
+                            .filter(copy -> !copy.data().summary().finished().isAfter(held.time()))
+                            .findFirst())
+                    .or(this::newest);
+        }
+
+        private Volume with(Optional<Hold> open) {
+            boolean isHeld = open.filter(Hold::needsAttention).isPresent()
+                    && state.compareTo(State.HELD) > 0
+                    && state != State.DELETED;
+            return new Volume(name, isHeld ? State.HELD : state, reason, copies, open);
         }
 
         public Optional<Copy> newest() {
@@ -135,15 +157,19 @@ public record VolumeInventory(
         runs.forEach(run -> run.names().forEach(names::add));
 
         Map<VolumeName, Attempt> attempts = attempts(runs);
+        List<Hold> holds = listing.holds(cluster);
         var volumes = new ArrayList<Volume>();
         for (VolumeName name : names) {
             boolean isGone = claims.filter(existing -> !existing.contains(name)).isPresent();
             volumes.add(volume(
-                    name,
-                    Optional.ofNullable(attempts.get(name)),
-                    copies.getOrDefault(name, List.of()),
-                    isGone,
-                    oldest));
+                            name,
+                            Optional.ofNullable(attempts.get(name)),
+                            copies.getOrDefault(name, List.of()),
+                            isGone,
+                            oldest)
+                    .with(holds.stream()
+                            .filter(hold -> hold.subject().equals(name.toString()))
+                            .findFirst()));
         }
         volumes.sort(Comparator.comparing(Volume::state));
         Optional<Remark> failure = runs.reversed().stream()
@@ -220,7 +246,7 @@ public record VolumeInventory(
             VolumeName name, Optional<Attempt> attempt, List<Copy> copies, boolean isGone, Instant oldest) {
         Optional<VolumeBackup> newest = copies.stream().findFirst().map(Copy::data);
         if (attempt.isPresent() && attempt.get().state() != State.BACKED_UP) {
-            return new Volume(name, attempt.get().state(), attempt.get().reason(), copies);
+            return new Volume(name, attempt.get().state(), attempt.get().reason(), copies, Optional.empty());
         }
         State state;
 
@@ -236,7 +262,7 @@ public record VolumeInventory(
         } else {
             state = newest.get().time().isBefore(oldest) ? State.OLD : State.BACKED_UP;
         }
-        return new Volume(name, state, Optional.empty(), copies);
+        return new Volume(name, state, Optional.empty(), copies, Optional.empty());
     }
 
     /** How many volumes are in a state. */

@@ -245,13 +245,19 @@ class VolumeDataCommandsTest {
                         .at("/backups/2/volumes/failed")
                         .asInt())
                 .isEqualTo(1);
-        assertThat(fixture.must("backup", "list")).contains("VOLUMES", "2 (partial)");
+        assertThat(fixture.must("backup", "list")).contains("VOLUMES", "2 (partial)", " partial ");
+        assertThat(json(fixture.must("backup", "list", "-o", "json"))
+                        .at("/backups/2/flaws")
+                        .toString())
+                .isEqualTo("[\"volumes-failed\"]");
+        String tar = fixture.folder().resolve("all.tar").toString();
+        assertThat(fixture.run("backup", "export", "--tar", tar).err()).contains("does not contain the data of");
         assertThat(json(fixture.must("backup", "show", "-o", "json"))
                         .at("/volumes/gaps/0/code")
                         .asText())
                 .isEqualTo("node-down");
         assertThat(fixture.must("backup", "show"))
-                .contains(UPLOADS, "The node is down.")
+                .contains(UPLOADS, "The node is down.", "partial: volumes failed")
                 .doesNotContain("volume data");
 
         JsonNode status = json(fixture.run("status", "-o", "json").out());

@@ -31,6 +31,7 @@ import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.Night;
 import dev.jangada.server.frame.FindingList;
+import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
@@ -86,6 +87,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                         damaged(list),
                         FindingList.clusterChange(list.clusterChange()),
                         create()),
+                HoldList.of(format, list.holds(), data.cluster().hints()),
                 section(
                         "nights",
                         BackupsMessage.NIGHTS,

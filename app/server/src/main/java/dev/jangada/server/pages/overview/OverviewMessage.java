@@ -105,5 +105,6 @@ enum OverviewMessage implements Message {
     TURN_ON,
     ARE_OFF,
     SEE_HOW,
-    YES_PARTIAL
+    YES_PARTIAL,
+    HOLD_COUNT
 }

@@ -11,9 +11,13 @@ import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LogSummary;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.OverallStatus;
@@ -22,6 +26,7 @@ import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.CachedValue;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.CheckAgain;
+import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
@@ -38,6 +43,7 @@ import dev.jangada.server.pages.backups.Timeline;
 import dev.jangada.server.pages.changes.IncidentList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -142,17 +148,27 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                                 incident.isPresent())
                         : Html.NONE,
                 new Answers(format, status, isWhole, isPartial, incident.isPresent()).all(),
-                isWhole ? protection(format, status) : Html.NONE,
+                isWhole ? protection(format, status, list.map(BackupList::holds).orElse(List.of())) : Html.NONE,
                 isBeingRead || list.isEmpty() ? Html.NONE : find(),
                 backups.map(nights -> StatePages.part(OverviewMessage.WEEKS, () -> nights(format, nights))),
                 isDown ? commandIfLost(command) : command(command));
     }
 
-    private Html protection(LocaleFormat format, ClusterStatus status) {
+    private Html protection(LocaleFormat format, ClusterStatus status, List<Hold> holds) {
         return sheet(
                 ProtectionTable.ID,
                 OverviewMessage.PROTECTION,
-                new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true));
+                new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true),
+                when(
+                        !holds.isEmpty(),
+                        p(link(
+                                Section.BACKUPS.address().at(HoldList.ID),
+                                text(
+                                        OverviewMessage.HOLD_COUNT,
+                                        holds.size(),
+                                        format.size(holds.stream()
+                                                .mapToLong(Hold::bytes)
+                                                .sum()))))));
     }
 
     private static Html find() {

@@ -22,6 +22,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
@@ -31,7 +32,7 @@ import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.util.List;
 
-/** The backups of one volume, and the ways to restore the newest. */
+/** The backups of one volume, and the ways to restore it. */
 record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
 
     private static final int MAX_ROWS = 100;
@@ -46,7 +47,11 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                         breadcrumb(Section.VOLUMES.address(), VolumesPageMessage.TITLE),
                         h1(name),
                         tag("div", VolumeLabels.of(context, volume))),
-                volume.newest().map(copy -> restore(context.format(), copy)),
+                HoldList.of(
+                        context.format(),
+                        volume.hold().stream().toList(),
+                        data.cluster().hints()),
+                volume.best().map(copy -> restore(context.format(), copy)),
                 when(
                         !copies.isEmpty(),
                         sheet(

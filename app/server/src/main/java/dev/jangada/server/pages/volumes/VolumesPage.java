@@ -21,6 +21,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Note;
@@ -84,7 +85,15 @@ public record VolumesPage(ClusterData data) implements PageHandler {
                                 attr("aria-label", context.format().text(VolumesPageMessage.TITLE)),
                                 list(context, inventory),
                                 when(hasCopies, tag("p.small.quiet", VolumesPageMessage.SELECT_TO_RESTORE)))),
-                isEnabled ? when(unprotected(inventory) > 0, fix()) : enable(),
+                HoldList.of(
+                        context.format(),
+                        inventory.volumes().stream()
+                                .flatMap(volume -> volume.hold().stream())
+                                .toList(),
+                        data.cluster().hints()),
+                isEnabled
+                        ? when(unprotected(inventory) > inventory.count(VolumeInventory.State.HELD), fix())
+                        : enable(),
                 when(hasCopies, command(data.commandLine("volumes", "list")))));
     }
 

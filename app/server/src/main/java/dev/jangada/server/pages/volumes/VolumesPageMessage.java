@@ -65,5 +65,6 @@ enum VolumesPageMessage implements Message {
     RESTORE_DELETED,
     RESTORE_FILES,
     RESTORE_DUMP,
-    BROWSE
+    BROWSE,
+    STATE_HELD
 }
