@@ -9,7 +9,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.access.AccessMessage;
-import dev.jangada.operations.notify.Targets;
+import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.settings.ParsedSettings;
 import dev.jangada.settings.SettingsFile;

@@ -24,4 +24,5 @@ public enum FleetStatusMessage implements Message {
     NOT_AUTHENTICATED,
     NEXT,
     ONLY_FOR_FLEET,
+    COLUMN_PROTECTION
 }

@@ -20,6 +20,8 @@ public final class OverviewJson {
                 .put("verdict", overview.health().code());
         ArrayNode clusters = json.putArray("clusters");
         overview.clusters().forEach(row -> add(clusters.addObject(), row));
+        ArrayNode skipped = json.putArray("skipped");
+        overview.skipped().forEach(warning -> skipped.add(warning.toString()));
         return json;
     }
 
@@ -38,6 +40,16 @@ public final class OverviewJson {
                 .put("certificateExpiry", text(row.certificateExpiry()))
                 .put("kubernetesVersion", text(row.kubernetesVersion()))
                 .put("jangadaVersion", text(row.jangadaVersion()));
+        json.put("lastIncident", text(row.document().flatMap(StatusDocument::incident)))
+                .set("protection", row.protection().json());
+        ArrayNode reported = json.putArray("statusFindings");
+        row.document()
+                .flatMap(StatusDocument::verdict)
+                .ifPresent(verdict -> verdict.findings()
+                        .forEach(finding -> reported.addObject()
+                                .put("severity", finding.severity())
+                                .put("area", finding.area())
+                                .put("code", finding.code())));
         ArrayNode findings = json.putArray("findings");
         row.findings()
                 .forEach(finding -> findings.addObject()

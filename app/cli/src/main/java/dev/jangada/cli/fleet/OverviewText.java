@@ -1,5 +1,7 @@
 package dev.jangada.cli.fleet;
 
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.State;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
@@ -8,6 +10,7 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.Overview;
+import dev.jangada.operations.fleet.StatusDocument;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +52,7 @@ public final class OverviewText {
                 overview.count(Health.OK));
         terminal.line("");
         printTable(overview.clusters());
+        printProtection(overview.clusters());
         if (overview.health() != Health.OK) {
             terminal.line("");
         }
@@ -58,6 +63,9 @@ public final class OverviewText {
                             terminal.text(FleetStatusMessage.FINDING, row.name(), finding.sentence())));
         }
         terminal.flush();
+        overview.skipped()
+                .forEach(warning ->
+                        terminal.warn(warning.message(), warning.arguments().toArray()));
         List<MemberStatus> unchecked = overview.unauthenticated();
         if (!unchecked.isEmpty()) {
             terminal.note(
@@ -101,6 +109,41 @@ public final class OverviewText {
                 case OK -> terminal.line(line);
             }
         }
+    }
+
+    /** Lists the layers that are not on, because ten more columns would not fit. */
+    private void printProtection(List<MemberStatus> clusters) {
+        var table = new TextTable(2, 2);
+        table.row(List.of(text(FleetStatusMessage.COLUMN_CLUSTER), text(FleetStatusMessage.COLUMN_PROTECTION)));
+        List<MemberStatus> reporting = clusters.stream()
+                .filter(row -> row.document().flatMap(StatusDocument::verdict).isPresent())
+                .toList();
+        for (MemberStatus row : reporting) {
+            Protection protection = row.protection();
+            String name = row.name();
+            for (State state : List.of(State.FAILING, State.UNKNOWN, State.OFF, State.ON)) {
+                String layers = protection.rows().stream()
+                        .filter(one -> one.state() == state
+                                && (state != State.ON || one.detail().isPresent()))
+                        .map(one -> text(one.layer().title())
+                                + one.detail()
+                                        .map(detail -> " (" + text(detail) + ")")
+                                        .orElse(""))
+                        .collect(Collectors.joining(", "));
+                if (!layers.isEmpty()) {
+                    table.row(List.of(Terminal.printable(name), text(state.title()) + ": " + layers));
+                    name = "";
+                }
+            }
+        }
+        if (!reporting.isEmpty()) {
+            terminal.line("");
+            table.lines().forEach(terminal::line);
+        }
+    }
+
+    private String text(LocalizedMessage message) {
+        return texts.computeIfAbsent(message, terminal::text);
     }
 
     private List<String> cells(MemberStatus row) {

@@ -73,6 +73,13 @@ final class RunTable {
                             ScheduleCommandMessage.VOLUMES_SAMPLED,
                             terminal.size(numbers.getOrDefault("sampledBytes", 0L)));
         }
+        if (numbers.containsKey("changesSince")) {
+            return ": "
+                    + terminal.text(
+                            ScheduleCommandMessage.CHANGES_EXPIRED,
+                            numbers.getOrDefault("removed", 0L),
+                            Instant.ofEpochSecond(numbers.get("changesSince")));
+        }
         Message sentence = switch (result.step()) {
             case CREATE -> ScheduleCommandMessage.CREATED;
             case VERIFY -> ScheduleCommandMessage.VERIFIED;

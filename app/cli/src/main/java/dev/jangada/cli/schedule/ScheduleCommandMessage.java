@@ -73,5 +73,6 @@ public enum ScheduleCommandMessage implements Message {
     NOT_SWITCHED_OFF,
     RECORDER_MAY_RUN,
     RECORDER_STILL_EXPECTED,
-    NOT_RECORDING
+    NOT_RECORDING,
+    CHANGES_EXPIRED
 }

@@ -6,6 +6,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetSchedule;
+import dev.jangada.operations.schedule.Nightly;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
@@ -55,6 +56,9 @@ final class ScheduleRemoveCommand implements Callable<Integer> {
         }
         var backup = new ContinuousBackup(jangada);
         boolean wasOn = hasRecorder || continuous ? backup.switchOff(hasRecorder) : backup.switchOffIfPossible();
+        if (!continuous) {
+            Nightly.switchOff(jangada.globals().cluster(), jangada.terminal().locale());
+        }
         if (!continuous && systemd.isEmpty()) {
             // A line in a crontab still starts backups.
             var crontab = new Problem(ExitCode.FAILED, ScheduleCommandMessage.NO_SYSTEMD_TO_ASK);

@@ -87,7 +87,8 @@ public final class StatusCommand implements Callable<Integer> {
         StatusRequest plan = collect.plan(name, BackupsReader.opening(cluster.repository()::open));
         if (format == Format.json) {
             DiagnosedStatus found = collect.run(plan, _ -> {});
-            ObjectNode json = StatusJson.of(found.status()).set("causes", DiagnosisJson.causes(found.diagnosis()));
+            ObjectNode json = StatusJson.of(found.status(), plan.next()::line)
+                    .set("causes", DiagnosisJson.causes(found.diagnosis()));
             found.wal()
                     .ifPresent(wal -> json.putObject("etcdWal")
                             .put(
@@ -108,6 +109,7 @@ public final class StatusCommand implements Callable<Integer> {
         DiagnosedStatus found = collect.run(plan, _ -> {});
         text.cluster(
                 found,
+                plan.next()::line,
                 verb -> cluster.hints()
                         .command(Stream.concat(Stream.of("jangada", "recover", verb), hosts.arguments().stream())
                                 .toArray(String[]::new)));

@@ -43,7 +43,6 @@ public enum StatusCommandMessage implements Message {
     LAYOUT_DOCKER,
     LAYOUT_KUBEADM,
     LAST_BACKUP,
-    LAST_VERIFIED,
     CHANGES_STORED,
     CHANGES_RECENT,
     CHANGES_OVERDUE,
@@ -74,8 +73,6 @@ public enum StatusCommandMessage implements Message {
     DIAGNOSIS_INCOMPLETE,
     NEXT_REPAIR,
     NEXT_RECOVERY,
-    ETCD_SNAPSHOT,
-    NO_ETCD_SNAPSHOT,
     WAL,
     WAL_SINCE,
     WAL_TOO_SHORT,
@@ -83,5 +80,5 @@ public enum StatusCommandMessage implements Message {
     LAST_VOLUMES,
     VOLUMES_FACT,
     LAST_DRILL,
-    LAST_PASSED_DRILL
+    NEXT_STEP
 }

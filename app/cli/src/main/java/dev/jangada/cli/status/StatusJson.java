@@ -17,12 +17,18 @@ import dev.jangada.kube.model.Json;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The status of a cluster as JSON; its messages are English. */
 final class StatusJson {
 
     private StatusJson() {}
+
+    /** The status of a whole cluster. */
+    static ObjectNode of(ClusterStatus status, Function<String[], String> command) {
+        return of(status).set("protection", status.protection().json(status.at(), command));
+    }
 
     static ObjectNode of(ClusterStatus status) {
         ObjectNode json = Json.object()

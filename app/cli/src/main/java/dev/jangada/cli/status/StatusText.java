@@ -3,6 +3,7 @@ package dev.jangada.cli.status;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.moment.Moments;
+import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.record.RecorderState;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
@@ -13,6 +14,7 @@ import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.cli.evidence.EvidenceFormat;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.operations.status.DiagnosedStatus;
 import dev.jangada.operations.status.WalReach;
@@ -20,7 +22,10 @@ import dev.jangada.repair.diagnosis.Remedy;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,7 +39,7 @@ final class StatusText {
         this.terminal = terminal;
         this.labelWidth = Stream.of(
                         StatusCommandMessage.LAST_BACKUP,
-                        StatusCommandMessage.LAST_VERIFIED,
+                        StatusCommandMessage.CHANGES_FROM,
                         StatusCommandMessage.LAST_REHEARSED)
                 .mapToInt(label -> terminal.text(label).length())
                 .max()
@@ -50,9 +55,10 @@ final class StatusText {
     /**
      * Prints everything about a cluster.
      *
+     * @param command writes words as a command line for this cluster
      * @param recover writes a subcommand of {@code recover} as a command line for the same hosts
      */
-    void cluster(DiagnosedStatus found, Function<String, String> recover) {
+    void cluster(DiagnosedStatus found, Function<String[], String> command, Function<String, String> recover) {
         ClusterStatus status = found.status();
         verdict(status);
         if (!found.diagnosis().causes().isEmpty()) {
@@ -69,6 +75,7 @@ final class StatusText {
         findings(found.otherFindings());
         facts(status);
         found.wal().ifPresent(wal -> row(StatusCommandMessage.WAL, wal(wal, status.at())));
+        protection(status, command);
         status.etcd().ifPresent(etcd -> table(new EtcdText(terminal).table(etcd)));
         status.hosts().ifPresent(hosts -> table(new HostText(terminal).table(hosts, status.findings())));
     }
@@ -97,6 +104,31 @@ final class StatusText {
             emptyLine();
             findings.forEach(finding -> terminal.paragraph("* " + terminal.text(finding.sentence())));
             terminal.line("");
+        }
+    }
+
+    /** The next steps follow the table, because commands are too long for a column. */
+    private void protection(ClusterStatus status, Function<String[], String> command) {
+        var table = new TextTable(3, 2);
+        table.row(Protection.columns().subList(0, 3).stream()
+                .map(title -> terminal.text(title).toUpperCase(terminal.locale()))
+                .toList());
+        var steps = new LinkedHashMap<String, List<String>>();
+        for (Protection.Row row : status.protection().rows()) {
+            String name = terminal.text(row.layer().title());
+            String state = terminal.text(row.state().title())
+                    + row.detail().map(detail -> ", " + terminal.text(detail)).orElse("");
+            table.row(List.of(name, Terminal.printable(state), terminal.text(row.loss(status.at()))));
+            row.next(command)
+                    .ifPresent(step -> steps.computeIfAbsent(terminal.text(step), _ -> new ArrayList<>())
+                            .add(name));
+        }
+        table(table.lines());
+        if (!steps.isEmpty()) {
+            emptyLine();
+            steps.forEach(
+                    (step, names) -> terminal.say(StatusCommandMessage.NEXT_STEP, String.join(", ", names), step));
+            isAfterEmptyLine = false;
         }
     }
 
@@ -168,28 +200,18 @@ final class StatusText {
         row(
                 StatusCommandMessage.LAST_BACKUP,
                 backups.complete().map(backup -> ago(backup, now)).orElse(none));
-        backups.complete()
-                .filter(backup -> !backup.withEtcd())
-                .ifPresent(_ ->
-                        row(StatusCommandMessage.ETCD_SNAPSHOT, terminal.text(StatusCommandMessage.NO_ETCD_SNAPSHOT)));
-        row(
-                StatusCommandMessage.LAST_VERIFIED,
-                backups.verified().map(backup -> ago(backup, now)).orElse(none));
+
         backups.restored().ifPresent(entry -> row(StatusCommandMessage.LAST_RESTORED, restored(entry)));
         DrillStatus drills = backups.drills();
-        if (drills.isUsed()) {
+        if (drills.last().isPresent()) {
             row(
                     StatusCommandMessage.LAST_DRILL,
                     drills.last().map(this::restored).orElse(none));
         }
         // A drill that passed is also a test restore.
-        if (!drills.isUsed()
-                || backups.rehearsed().isPresent() && !backups.rehearsed().equals(drills.last())) {
-            boolean isDrill = backups.rehearsed().equals(drills.lastPassed()) && drills.isUsed();
-            row(
-                    isDrill ? StatusCommandMessage.LAST_PASSED_DRILL : StatusCommandMessage.LAST_REHEARSED,
-                    backups.rehearsed().map(this::rehearsed).orElse(none));
-        }
+        backups.rehearsed()
+                .filter(entry -> !drills.lastPassed().equals(Optional.of(entry)))
+                .ifPresent(entry -> row(StatusCommandMessage.LAST_REHEARSED, rehearsed(entry)));
         backups.recorder().ifPresent(recorder -> recorder(recorder, now));
         backups.volumes()
                 .ifPresent(volumes -> row(

@@ -84,7 +84,7 @@ public final class ClusterMetrics {
                 });
         status.ifPresent(known -> known.backups()
                 .flatMap(BackupStatus::recorder)
-                .filter(recorder -> !recorder.isStopped(known.at()))
+                .filter(recorder -> !recorder.isOff())
                 .ifPresent(recorder -> recorder(out, recorder)));
         status.ifPresent(known -> known.backups()
                 .flatMap(BackupStatus::volumes)

@@ -35,7 +35,7 @@ public final class Outbox {
     /** A problem that lasts is notified again after this time. */
     static final Duration REMINDER_INTERVAL = Duration.ofDays(7);
 
-    /** A subject that is no longer checked, such as a removed host, is forgotten after this time. So is an unsent notification. */
+    /** An unsent notification is dropped after this time. A problem that lasts has been queued again by then. */
     static final Duration MAX_AGE = Duration.ofDays(14);
 
     static final int MAX_UNSENT = 100;
@@ -66,21 +66,37 @@ public final class Outbox {
     }
 
     /**
-     * Stores the results of checks. Queues a notification if they show a new problem, or resolve the last problem of the topic.
+     * Stores the results of checks. Queues a notification if they show a new problem, if they resolve the last problem of the topic, or if a reminder is due. Only a check that passes resolves a problem.
      *
      * @return whether a notification was queued
      */
     public boolean report(Topic topic, List<Check> checks) {
-        return !checks.isEmpty() && file.update(state -> report(state, topic, checks));
+        return (!checks.isEmpty() || !openSubjects(topic).isEmpty())
+                && file.update(state -> report(state, topic, checks));
+    }
+
+    /** The subjects of a topic that have a problem. */
+    public Set<String> openSubjects(Topic topic) {
+        return file.peek().problems.stream()
+                .filter(problem -> problem.topic().equals(topic.code()))
+                .map(Open::subject)
+                .collect(Collectors.toSet());
+    }
+
+    /** The time of the oldest notification that a target lacks. Writes nothing. */
+    public Optional<Instant> oldestUnsent() {
+        return file.peek().unsent.stream()
+                .filter(entry -> !Collections.disjoint(entry.targets(), targets))
+                .map(entry -> entry.notification().time())
+                .findFirst();
     }
 
     private boolean report(State state, Topic topic, List<Check> checks) {
         Instant now = clock.instant();
-        Set<String> subjects = checks.stream().map(Check::subject).collect(Collectors.toSet());
+
         Map<String, Open> open = new TreeMap<>();
         state.problems.stream()
                 .filter(problem -> problem.topic().equals(topic.code()))
-                .filter(problem -> subjects.contains(problem.subject()) || !hasPassed(MAX_AGE, problem.checked()))
                 .forEach(problem -> open.put(problem.subject(), problem));
         Set<String> knownCodes =
                 open.values().stream().map(problem -> problem.finding().code()).collect(Collectors.toSet());
@@ -90,10 +106,11 @@ public final class Outbox {
             if (check.finding().isPresent()) {
                 Check.Finding finding = check.finding().get();
                 Instant notified = known == null ? now : known.notified();
-                isNews |= !knownCodes.contains(finding.code()) || hasPassed(REMINDER_INTERVAL, notified);
+                isNews |= !knownCodes.contains(finding.code());
                 open.put(check.subject(), new Open(topic.code(), check.subject(), finding, now, notified));
             }
         }
+        isNews |= open.values().stream().anyMatch(problem -> hasPassed(REMINDER_INTERVAL, problem.notified()));
         if (isNews) {
             open.replaceAll((subject, one) -> new Open(one.topic(), subject, one.finding(), one.checked(), now));
         }

@@ -56,6 +56,18 @@ final class StateFile {
         }
     }
 
+    /** The state without a lock, which is safe because the file is replaced atomically. */
+    synchronized State peek() {
+        if (unstored != null) {
+            return State.read(unstored.json());
+        }
+        try {
+            return State.read(JSON.readTree(Files.readAllBytes(file)));
+        } catch (IOException | IllegalArgumentException | DateTimeException reportedByTheNextUpdate) {
+            return new State();
+        }
+    }
+
     private <T> T apply(Function<State, T> change) {
         State state = unstored == null ? read() : unstored;
         JsonNode before = state.json();

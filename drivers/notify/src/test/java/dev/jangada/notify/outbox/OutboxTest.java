@@ -137,14 +137,15 @@ class OutboxTest {
     }
 
     @Test
-    void forgetsASubjectThatIsNoLongerCheckedWithoutCallingItResolved() {
-        assertThat(report(Check.failed("removed host", "ends", "a"))).isTrue();
+    void remindsOfASubjectThatCannotBeCheckedUntilItPasses() {
+        assertThat(report(Check.failed("a", "ends", "a"))).isTrue();
         now = now.plus(Outbox.MAX_AGE);
 
+        assertThat(report()).as("a reminder").isTrue();
         assertThat(report(Check.passed("b"))).isFalse();
-        assertThat(report(Check.failed("b", "ends", "b"))).isTrue();
+        assertThat(report(Check.passed("a"))).as("resolved").isTrue();
         now = now.plus(Outbox.MAX_AGE);
-        assertThat(report(Check.passed("b"))).isTrue();
+        assertThat(report()).isFalse();
     }
 
     @Test

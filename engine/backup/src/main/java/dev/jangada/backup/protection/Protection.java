@@ -1,6 +1,8 @@
 package dev.jangada.backup.protection;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.metrics.PrometheusText;
+import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +57,31 @@ public record Protection(List<Row> rows) {
                         ProtectionMessage.COLUMN_NEXT)
                 .map(LocalizedMessage::of)
                 .toList();
+    }
+
+    /** The rows by the codes of their layers. */
+    public ObjectNode json() {
+        ObjectNode json = Json.object();
+        for (Row row : rows) {
+            ObjectNode one =
+                    json.putObject(row.layer().code()).put("state", row.state().code());
+            row.last().ifPresent(time -> one.put("last", time.toString()));
+            row.count().ifPresent(count -> one.put("covered", count.covered()).put("total", count.total()));
+            row.omitted().ifPresent(selection -> one.put("selection", selection));
+            row.needs().ifPresent(layer -> one.put("needs", layer.code()));
+        }
+        return json;
+    }
+
+    /** The same with the loss and the next step of each row in English. */
+    public ObjectNode json(Instant now, Function<String[], String> command) {
+        ObjectNode json = json();
+        for (Row row : rows) {
+            ObjectNode one = json.withObjectProperty(row.layer().code())
+                    .put("atRisk", row.loss(now).toString());
+            row.next(command).ifPresent(step -> one.put("next", step.toString()));
+        }
+        return json;
     }
 
     /** Adds the state of each layer to metrics. */

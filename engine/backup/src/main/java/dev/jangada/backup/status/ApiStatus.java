@@ -24,6 +24,7 @@ import java.util.Set;
  * @param notReady the names of nodes that are not ready, sorted
  * @param clusterUid the UID of the kube-system namespace, if known
  * @param replacedServer the server in the kubeconfig, if it does not respond and {@code server} is another one
+ * @param claims all PVCs as {@code NAMESPACE/NAME}, if they were listed
  */
 public record ApiStatus(
         Optional<Problem> down,
@@ -33,12 +34,26 @@ public record ApiStatus(
         int nodes,
         List<String> notReady,
         Optional<String> clusterUid,
-        Optional<String> replacedServer) {
+        Optional<String> replacedServer,
+        Optional<Set<String>> claims) {
 
     private static final GroupKind NODE = new GroupKind("", "Node");
 
     private static final Set<String> CREDENTIAL_PROBLEMS =
             Set.of("unauthenticated", "forbidden", "bad-credentials", "credential-plugin-failed", "plugin-not-allowed");
+
+    /** A status without the PVCs. */
+    public ApiStatus(
+            Optional<Problem> down,
+            Optional<String> server,
+            Optional<String> version,
+            Optional<Problem> nodesUnknown,
+            int nodes,
+            List<String> notReady,
+            Optional<String> clusterUid,
+            Optional<String> replacedServer) {
+        this(down, server, version, nodesUnknown, nodes, notReady, clusterUid, replacedServer, Optional.empty());
+    }
 
     public ApiStatus {
         notReady = List.copyOf(notReady);
@@ -73,7 +88,7 @@ public record ApiStatus(
     }
 
     /** Reads the state from a reachable cluster. */
-    static ApiStatus of(ObjectSource cluster, Optional<String> replacedServer) {
+    static ApiStatus of(ObjectSource cluster, Optional<String> replacedServer, Optional<Set<String>> claims) {
         List<String> notReady = Collections.synchronizedList(new ArrayList<>());
         int[] nodes = {0};
         Optional<Problem> unknown = Optional.empty();
@@ -102,7 +117,8 @@ public record ApiStatus(
                 nodes[0],
                 notReady,
                 from.clusterUid(),
-                replacedServer);
+                replacedServer,
+                claims);
     }
 
     /** Source: the condition Ready of core/v1 NodeStatus; it becomes Unknown when the kubelet does not report. */

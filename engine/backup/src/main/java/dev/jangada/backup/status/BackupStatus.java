@@ -50,6 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param recorderUnknown why it is unknown whether there are
  * @param volumes the volume backups, if there are any or the settings ask for them
  * @param drills the drills
+ * @param layers what else the table of protection needs
  */
 public record BackupStatus(
         Optional<Problem> unreadable,
@@ -72,7 +73,8 @@ public record BackupStatus(
         Optional<RecorderStatus> recorder,
         Optional<Problem> recorderUnknown,
         Optional<VolumeStatus> volumes,
-        DrillStatus drills) {
+        DrillStatus drills,
+        StoredLayers layers) {
 
     public BackupStatus {
         damaged = List.copyOf(damaged);
@@ -109,7 +111,8 @@ public record BackupStatus(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                DrillStatus.NONE);
+                DrillStatus.NONE,
+                StoredLayers.NONE);
     }
 
     /** Reads the state from the repository's snapshot documents. */
@@ -123,6 +126,16 @@ public record BackupStatus(
             Instant now,
             VolumeStatus.Reader volumes,
             Optional<Duration> drillMaxAge) {
+        return of(repository, cluster, now, volumes, drillMaxAge, Optional.empty());
+    }
+
+    static BackupStatus of(
+            Repository repository,
+            String cluster,
+            Instant now,
+            VolumeStatus.Reader volumes,
+            Optional<Duration> drillMaxAge,
+            Optional<ReportedRun> run) {
         Set<Id> damaged = ConcurrentHashMap.newKeySet();
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, why) -> damaged.add(id));
         // A bucket whose content was deleted or moved lists as empty too, but every repository has a key.
@@ -153,8 +166,11 @@ public record BackupStatus(
         var history = new ClusterHistory(backups, new Backups(repository)::manifest);
         Optional<RecorderStatus> recorder = Optional.empty();
         Optional<Problem> recorderUnknown = Optional.empty();
+        boolean isRecorderExpected = false;
         try {
-            recorder = RecorderStatus.of(ChangeLog.open(repository, cluster), evidence.last(Kind.CHANGES, cluster));
+            ChangeLog log = ChangeLog.open(repository, cluster);
+            recorder = RecorderStatus.of(log, evidence.last(Kind.CHANGES, cluster));
+            isRecorderExpected = recorder.map(known -> !known.isOff()).orElseGet(() -> RecorderStatus.isMissing(log));
         } catch (Problem unreadable) {
             recorderUnknown = Optional.of(unreadable);
         }
@@ -179,6 +195,13 @@ public record BackupStatus(
                 recorder,
                 recorderUnknown,
                 volumes.of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
-                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, drillMaxAge));
+                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, drillMaxAge),
+                StoredLayers.of(
+                        repository,
+                        backups.stream()
+                                .filter(backup -> !failed.contains(backup))
+                                .toList(),
+                        isRecorderExpected,
+                        run));
     }
 }

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -25,6 +26,8 @@ import java.util.function.Consumer;
  * @param missing what the newest backup has and the cluster has not, if they were compared
  * @param certificates the certificates that were seen, with their expiry
  * @param findings the problems found, worst first
+ * @param protection what protects the cluster, by the same findings
+ * @param checked the types of findings that would have been found. The absence of any other type means nothing
  */
 public record ClusterStatus(
         String cluster,
@@ -36,21 +39,57 @@ public record ClusterStatus(
         Optional<BackupStatus> backups,
         Optional<MissingObjects> missing,
         List<Headroom.Certificate> certificates,
-        List<StatusFinding> findings) {
+        List<StatusFinding> findings,
+        Protection protection,
+        Set<FindingType> checked) {
+
+    /** A part of a status, which says nothing about the protection. */
+    public ClusterStatus(
+            String cluster,
+            Instant at,
+            Optional<ApiStatus> api,
+            Optional<EtcdStatus> etcd,
+            Optional<EtcdStatus> eventsEtcd,
+            Optional<HostsStatus> hosts,
+            Optional<BackupStatus> backups,
+            Optional<MissingObjects> missing,
+            List<Headroom.Certificate> certificates,
+            List<StatusFinding> findings) {
+        this(
+                cluster,
+                at,
+                api,
+                etcd,
+                eventsEtcd,
+                hosts,
+                backups,
+                missing,
+                certificates,
+                findings,
+                Protection.UNKNOWN,
+                Set.of());
+    }
 
     public ClusterStatus {
+        checked = Set.copyOf(checked);
         certificates = List.copyOf(certificates);
         findings = List.copyOf(findings);
     }
 
     /** The same status with other findings. */
     public ClusterStatus withFindings(List<StatusFinding> others) {
-        return new ClusterStatus(cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, others);
+        return new ClusterStatus(
+                cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, others, protection, checked);
     }
 
-    /** What protects the cluster, by the same findings. */
-    public Protection protection() {
-        return Protection.UNKNOWN;
+    ClusterStatus judged(Protection table, Set<FindingType> types) {
+        return new ClusterStatus(
+                cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, findings, table, types);
+    }
+
+    /** Whether there is a finding of a type. */
+    public boolean has(FindingType type) {
+        return findings.stream().anyMatch(finding -> finding.type() == type);
     }
 
     /** The overall status. */

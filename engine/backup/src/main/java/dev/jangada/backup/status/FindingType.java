@@ -79,7 +79,7 @@ public enum FindingType {
     ETCD_SETTINGS_DIFFER(degraded(HOSTS).notifies(Topic.CLUSTER, "host")),
     POD_EXITED(degraded(HOSTS).notifies(Topic.CLUSTER, "host")),
     POD_NOT_RUNNING(degraded(HOSTS).notifies(Topic.CLUSTER, "host")),
-    OUTAGE(degraded(HOSTS)),
+    OUTAGE(degraded(HOSTS).notifies(Topic.CLUSTER, "outage")),
     POD_RESTARTED(note(HOSTS)),
     HOSTS_WITHOUT_ROOT(note(HOSTS)),
     HOSTS_LEFT_OUT(note(HOSTS)),
@@ -127,7 +127,10 @@ public enum FindingType {
     REHEARSAL_FAILED(note(BACKUPS)),
 
     // Scheduled runs
-    RUN_NOT_WELL(note(BACKUPS).of(Layer.SCHEDULE)),
+    RUN_NOT_WELL(degraded(BACKUPS).of(Layer.SCHEDULE)),
+    /** A note, because the age of the newest backup decides the exit code. */
+    RUNS_STOPPED(note(BACKUPS).notifies(Topic.MISSED_BACKUP, "age").of(Layer.SCHEDULE)),
+    NOTIFICATIONS_UNSENT(degraded(BACKUPS).of(Layer.NOTIFICATIONS)),
     RUN_WARNED(note(BACKUPS)),
     RUNS_UNKNOWN(note(BACKUPS)),
 
@@ -141,6 +144,8 @@ public enum FindingType {
 
     // Continuous backup
     RECORDER_BEHIND(degraded(BACKUPS).notifies(Topic.RECORDER, "stored-changes").of(Layer.CONTINUOUS_BACKUP)),
+    RECORDER_MISSING(
+            degraded(BACKUPS).notifies(Topic.RECORDER, "stored-changes").of(Layer.CONTINUOUS_BACKUP)),
     RECORDER_WITHOUT_BACKUP(
             degraded(BACKUPS).notifies(Topic.RECORDER, "stored-changes").of(Layer.CONTINUOUS_BACKUP)),
     CHANGES_PROOF_FAILED(degraded(BACKUPS).notifies(Topic.DAMAGE, "proof").of(Layer.CONTINUOUS_BACKUP)),

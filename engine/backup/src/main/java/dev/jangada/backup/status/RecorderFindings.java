@@ -22,10 +22,11 @@ final class RecorderFindings {
     static List<StatusFinding> of(RecorderStatus recorder, Instant now, NextCommand next) {
         var findings = new ArrayList<StatusFinding>();
         Instant stored = seconds(recorder.storedUpTo().time());
-        if (recorder.isStopped(now)) {
+        if (recorder.isOff()) {
             findings.add(StatusFinding.of(FindingType.RECORDER_STOPPED, stored));
         } else if (recorder.isBehind(now)) {
-            findings.add(StatusFinding.of(FindingType.RECORDER_BEHIND, stored, RecorderStatus.STOPPED_AFTER.toDays()));
+            findings.add(StatusFinding.of(
+                    FindingType.RECORDER_BEHIND, stored, next.line("jangada", "schedule", "remove", "--continuous")));
         } else {
             recorder.withoutBackupSince()
                     .filter(since -> since.isBefore(now.minus(BACKUP_TIMEOUT)))
@@ -46,7 +47,7 @@ final class RecorderFindings {
                                 FindingType.CHANGES_PROOF_FAILED,
                                 seconds(proof.about().time()),
                                 next.line("jangada", "backup", "evidence"))
-                        .noteIf(recorder.isStopped(now))));
+                        .noteIf(recorder.isOff())));
         recorder.damage().stream()
                 .findFirst()
                 .ifPresent(why -> findings.add(StatusFinding.of(FindingType.CHANGES_LOG_DAMAGED, why)));

@@ -9,7 +9,6 @@ import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.record.RecorderState;
 import dev.jangada.problem.Problem;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,25 +34,12 @@ public record RecorderStatus(
         List<Problem> damage,
         boolean isOff) {
 
-    /** A recorder that has stored nothing for longer counts as switched off. A weekend is shorter. */
-    public static final Duration STOPPED_AFTER = Duration.ofDays(3);
-
     /**
      * A period between two that can be restored.
      *
      * @param reason a stable code: that of a {@link ChangeGap}, or {@code new-timeline}
      */
     public record Gap(Instant from, Instant until, String reason) {}
-
-    public RecorderStatus(
-            Point storedUpTo,
-            Optional<Instant> restorableFrom,
-            List<Gap> gaps,
-            Optional<Instant> withoutBackupSince,
-            Optional<EvidenceEntry> proof,
-            List<Problem> damage) {
-        this(storedUpTo, restorableFrom, gaps, withoutBackupSince, proof, damage, false);
-    }
 
     public RecorderStatus {
         gaps = List.copyOf(gaps);
@@ -103,10 +89,5 @@ public record RecorderStatus(
     /** Whether the stored changes end too long ago for a working recorder. */
     public boolean isBehind(Instant now) {
         return storedUpTo.time().isBefore(now.minus(RecorderState.MAX_DELAY));
-    }
-
-    /** The same as {@link #isOff}. */
-    public boolean isStopped(Instant now) {
-        return isOff;
     }
 }

@@ -143,8 +143,13 @@ final class StatusCheck {
             try {
                 reader.read(open -> {
                     repository.complete(open);
-                    status.complete(Optional.of(
-                            BackupStatus.of(open, order.cluster(), now, reader.volumes(), reader.drillMaxAge())));
+                    status.complete(Optional.of(BackupStatus.of(
+                            open,
+                            order.cluster(),
+                            now,
+                            reader.volumes(),
+                            reader.drillMaxAge(),
+                            reader.reportedRun(open))));
                     isOver.join();
                 });
             } catch (Problem unreadable) {
@@ -321,9 +326,10 @@ final class StatusCheck {
                 api.status().flatMap(ApiStatus::server));
         missing.ifPresent(findings::missing);
         StatusProbes.RunProbe runs = StatusProbes.probeRuns(order);
-        findings.runs(runs);
+        findings.runs(runs, backups.flatMap(stored -> stored.layers().run()));
+        findings.notifications();
         runs.last().ifPresent(run -> backups.ifPresent(there -> findings.lastMade(run, there)));
-        return new ClusterStatus(
+        var status = new ClusterStatus(
                 order.cluster(),
                 now,
                 api.status(),
@@ -334,6 +340,7 @@ final class StatusCheck {
                 missing,
                 certificates,
                 findings.worstFirst());
+        return status.judged(new ProtectionEvaluator(order, status, runs).table(), CheckedTypes.of(order, status));
     }
 
     private static boolean hasEventsEtcd(HostsStatus hosts) {

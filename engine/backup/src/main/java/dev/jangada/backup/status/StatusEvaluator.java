@@ -3,6 +3,7 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
@@ -26,6 +27,7 @@ final class StatusEvaluator {
 
     private static final Duration RESTORE_MAX_AGE = Duration.ofDays(7);
 
+    private static final Duration SEND_TIMEOUT = Duration.ofMinutes(10);
     private static final int MOST_NAMES = 5;
 
     private final StatusRequest order;
@@ -227,6 +229,9 @@ final class StatusEvaluator {
                 .ifPresent(volumes -> findings.addAll(
                         VolumeFindings.of(volumes, backups.time().now(), order.next())));
         findings.addAll(DrillFindings.of(backups.drills(), backups.time().now(), order.next()));
+        if (backups.layers().isRecorderExpected() && backups.recorder().isEmpty()) {
+            add(FindingType.RECORDER_MISSING, order.next().line("jangada", "schedule", "remove", "--continuous"));
+        }
         backups.recorderUnknown().ifPresent(why -> add(FindingType.RECORDER_UNKNOWN, why));
         backups.clusterChange()
                 .ifPresent(change -> add(
@@ -287,12 +292,37 @@ final class StatusEvaluator {
         add(FindingType.NO_REPOSITORY);
     }
 
-    /** Reports the last scheduled run. Missed runs show in the age of the newest backup. */
-    void runs(StatusProbes.RunProbe runs) {
+    /** Reports the last scheduled run, on this machine or on another. Its failure lasts until a run succeeds or the schedule is removed. */
+    void runs(StatusProbes.RunProbe runs, Optional<ReportedRun> reported) {
         runs.unreadable().ifPresent(why -> add(FindingType.RUNS_UNKNOWN, why));
-        runs.last()
-                .filter(run -> run.ended().isAfter(now.minus(order.maxAge())))
-                .ifPresent(this::run);
+        Optional<ReportedRun> elsewhere = reported.filter(
+                run -> runs.last().stream().allMatch(own -> own.begun().isBefore(run.begun())));
+        elsewhere.ifPresentOrElse(
+                run -> run.failure().ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why)),
+                () -> runs.last().ifPresent(this::run));
+        elsewhere
+                .map(ReportedRun::begun)
+                .or(() -> runs.last().map(RunStatus::ended))
+                .filter(time -> time.isBefore(now.minus(order.maxAge())))
+                .ifPresent(time -> add(
+                        FindingType.RUNS_STOPPED, seconds(time), order.next().line("jangada", "schedule", "remove")));
+        // The backup of the volumes has its own findings.
+        runs.ofVolumes()
+                .ifPresent(run -> run.firstFailure()
+                        .filter(step -> step.step() != Step.CREATE)
+                        .flatMap(StepResult::failure)
+                        .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence())));
+    }
+
+    /** Reports notifications that have had time to be sent, and were not. */
+    void notifications() {
+        order.setup()
+                .oldestUnsent()
+                .filter(time -> time.isBefore(now.minus(SEND_TIMEOUT)))
+                .ifPresent(time -> add(
+                        FindingType.NOTIFICATIONS_UNSENT,
+                        seconds(time),
+                        order.next().line("jangada", "notify", "test")));
     }
 
     /**
@@ -321,6 +351,7 @@ final class StatusEvaluator {
                 .flatMap(StepResult::failure)
                 .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence()));
         run.steps().stream()
+                .filter(_ -> run.ended().isAfter(now.minus(order.maxAge())))
                 .flatMap(step -> step.warnings().stream())
                 .forEach(warning -> add(FindingType.RUN_WARNED, seconds(run.begun()), warning.sentence()));
     }

@@ -140,5 +140,8 @@ enum StatusMessage implements Message {
     DRILL_TOO_OLD,
     NO_DRILL,
     CLUSTER_CHANGED,
-    OUTAGE
+    OUTAGE,
+    RECORDER_MISSING,
+    RUNS_STOPPED,
+    NOTIFICATIONS_UNSENT
 }

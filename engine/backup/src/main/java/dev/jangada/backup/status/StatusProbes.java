@@ -9,6 +9,7 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.kube.model.GroupKind;
 import dev.jangada.problem.Problem;
 import dev.jangada.tls.Pem;
 import java.io.IOException;
@@ -20,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Collects the state of the API server, etcd, the backups and the last scheduled run. */
 final class StatusProbes {
@@ -65,7 +68,7 @@ final class StatusProbes {
     }
 
     /** The last scheduled run on this machine, or why its status file cannot be read. */
-    record RunProbe(Optional<RunStatus> last, Optional<Problem> unreadable) {}
+    record RunProbe(Optional<RunStatus> last, Optional<RunStatus> ofVolumes, Optional<Problem> unreadable) {}
 
     /** An unfinished etcd recovery, or why it is unknown whether there is one. */
     record RecoveryProbe(Optional<UnfinishedRecovery> unfinished, Optional<Problem> unknown) {
@@ -92,12 +95,26 @@ final class StatusProbes {
         }
         var certificates = new ArrayList<Certificate>();
         opened.accept(api);
-        ApiStatus status = ApiStatus.of(api.source(), api.replacedServer());
+        ApiStatus status = ApiStatus.of(
+                api.source(), api.replacedServer(), order.backups().isPresent() ? claims(api) : Optional.empty());
         status.server()
                 .flatMap(server -> ServingCertificate.expiry(URI.create(server), PATIENCE))
                 .ifPresent(ends -> certificates.add(new Certificate("api-server", ends)));
         api.clientCertificateEnds().ifPresent(ends -> certificates.add(new Certificate("api-client", ends)));
         return new ApiProbe(Optional.of(status), certificates);
+    }
+
+    private static Optional<Set<String>> claims(Api api) {
+        try {
+            return api.source()
+                    .kinds()
+                    .find(new GroupKind("", "PersistentVolumeClaim"))
+                    .map(kind -> api.names().apply(kind).stream()
+                            .map(name -> name.namespace() + "/" + name.name())
+                            .collect(Collectors.toSet()));
+        } catch (Problem countedFromTheLastRun) {
+            return Optional.empty();
+        }
     }
 
     static EtcdProbe probeEtcd(StatusRequest order) {
@@ -159,9 +176,12 @@ final class StatusProbes {
 
     static RunProbe probeRuns(StatusRequest order) {
         try {
-            return new RunProbe(order.runs().flatMap(RunStatusFile::read), Optional.empty());
+            return new RunProbe(
+                    order.runs().flatMap(RunStatusFile::read),
+                    order.setup().volumeRuns().flatMap(RunStatusFile::read),
+                    Optional.empty());
         } catch (Problem unreadable) {
-            return new RunProbe(Optional.empty(), Optional.of(unreadable));
+            return new RunProbe(Optional.empty(), Optional.empty(), Optional.of(unreadable));
         }
     }
 }

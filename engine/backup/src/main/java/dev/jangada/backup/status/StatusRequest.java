@@ -36,6 +36,7 @@ import java.util.function.Supplier;
  * @param next formats the commands that findings recommend
  * @param restores reads the interrupted restores on this machine, into any cluster
  * @param recoveries finds an unfinished etcd recovery, if that is checked
+ * @param setup what else protects the cluster
  */
 public record StatusRequest(
         String cluster,
@@ -50,7 +51,40 @@ public record StatusRequest(
         Supplier<Duration> asked,
         NextCommand next,
         Supplier<List<InterruptedRestore>> restores,
-        Optional<RecoveryLookup> recoveries) {
+        Optional<RecoveryLookup> recoveries,
+        Setup setup) {
+
+    /** A request that says nothing about the protection. */
+    public StatusRequest(
+            String cluster,
+            Optional<Supplier<Api>> api,
+            Optional<EtcdAccess> etcd,
+            Optional<BackupsReader> backups,
+            Optional<RunStatusFile> runs,
+            Duration maxAge,
+            Optional<Duration> verifiedMaxAge,
+            Optional<HostsOpener> hosts,
+            Duration limit,
+            Supplier<Duration> asked,
+            NextCommand next,
+            Supplier<List<InterruptedRestore>> restores,
+            Optional<RecoveryLookup> recoveries) {
+        this(
+                cluster,
+                api,
+                etcd,
+                backups,
+                runs,
+                maxAge,
+                verifiedMaxAge,
+                hosts,
+                limit,
+                asked,
+                next,
+                restores,
+                recoveries,
+                Setup.NONE);
+    }
 
     /** The time limit of {@code jangada status}. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(8);
@@ -105,6 +139,11 @@ public record StatusRequest(
 
         /** The maximum age of the newest drill that passed; empty if no drills are scheduled. */
         default Optional<Duration> drillMaxAge() {
+            return Optional.empty();
+        }
+
+        /** Reads what the last scheduled run has reported. */
+        default Optional<ReportedRun> reportedRun(Repository repository) {
             return Optional.empty();
         }
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -21,6 +22,8 @@ import java.util.SortedMap;
  * @param gaps the volumes whose newest attempt failed, with the reason, by {@code NAMESPACE/NAME}
  * @param attempted when the newest run of any kind began
  * @param verification the newest check of the volume data, good or bad
+ * @param stored the PVCs that {@code newest} or a later run has backed up, and that have not failed since
+ * @param isOfNewestBackup whether no backup is newer than the newest run
  */
 public record VolumeStatus(
         Optional<Duration> maxAge,
@@ -28,7 +31,9 @@ public record VolumeStatus(
         Optional<LocalizedMessage> failure,
         SortedMap<String, LocalizedMessage> gaps,
         Optional<Instant> attempted,
-        Optional<EvidenceEntry> verification) {
+        Optional<EvidenceEntry> verification,
+        Set<String> stored,
+        boolean isOfNewestBackup) {
 
     /** How long failures are reported if no volume backups are scheduled, so that nothing would resolve them. */
     private static final Duration UNSCHEDULED_MAX_AGE = Duration.ofDays(2);
@@ -61,9 +66,10 @@ public record VolumeStatus(
                 Optional<EvidenceEntry> verification);
     }
 
-    /** Whether volume backups are scheduled or recent, so that their failures matter. */
+    /** Whether volume backups are scheduled, recent or part of the newest backup, so that their failures matter. */
     public boolean isActive(Instant now) {
         return maxAge.isPresent()
+                || isOfNewestBackup
                 || attempted
                         .filter(time -> time.isAfter(now.minus(UNSCHEDULED_MAX_AGE)))
                         .isPresent();

@@ -16,7 +16,7 @@ final class RecorderFindingsTest {
 
     private static List<String> codes(Duration age, List<RecorderStatus.Gap> gaps, Optional<Instant> withoutBackup) {
         var status = new RecorderStatus(
-                new Point("t", 7, STORED), Optional.empty(), gaps, withoutBackup, Optional.empty(), List.of());
+                new Point("t", 7, STORED), Optional.empty(), gaps, withoutBackup, Optional.empty(), List.of(), false);
         return RecorderFindings.of(status, STORED.plus(age), words -> String.join(" ", words)).stream()
                 .map(finding -> finding.severity() + " " + finding.sentence().code())
                 .toList();

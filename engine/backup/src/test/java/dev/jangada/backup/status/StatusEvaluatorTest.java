@@ -320,20 +320,22 @@ class StatusEvaluatorTest {
 
     private StatusEvaluator runs(Path state) {
         StatusEvaluator findings = findings();
-        findings.runs(StatusProbes.probeRuns(new StatusRequest(
-                "production",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(RunStatusFile.in(state, "production")),
-                Duration.ofHours(26),
-                Optional.empty(),
-                Optional.empty(),
-                Duration.ofSeconds(10),
-                () -> Duration.ZERO,
-                words -> String.join(" ", words),
-                List::of,
-                Optional.empty())));
+        runs(
+                findings,
+                StatusProbes.probeRuns(new StatusRequest(
+                        "production",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(RunStatusFile.in(state, "production")),
+                        Duration.ofHours(26),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Duration.ofSeconds(10),
+                        () -> Duration.ZERO,
+                        words -> String.join(" ", words),
+                        List::of,
+                        Optional.empty())));
         return findings;
     }
 
@@ -398,5 +400,9 @@ class StatusEvaluatorTest {
 
     private static String printed(String time) {
         return PrintedTime.of(Instant.parse(time));
+    }
+
+    private static void runs(StatusEvaluator findings, StatusProbes.RunProbe runs) {
+        findings.runs(runs, Optional.empty());
     }
 }

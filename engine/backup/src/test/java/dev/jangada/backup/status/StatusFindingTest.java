@@ -22,11 +22,12 @@ class StatusFindingTest {
                 .containsExactly(type.severity(), type.area(), type.alarm());
     }
 
-    /** A scheduled run reports its own steps, and a user watches a recovery. An outage is a guess of the diagnosis. */
+    /** A scheduled run reports its own steps, and a user watches a recovery. Unsent notifications fail the ping. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NEVER_VERIFIED", "VERIFIED_TOO_OLD", "RUN_NOT_WELL", "RECOVERY_UNFINISHED", "OUTAGE"})
+            names = {"NEVER_VERIFIED", "VERIFIED_TOO_OLD", "RUN_NOT_WELL", "RECOVERY_UNFINISHED", "NOTIFICATIONS_UNSENT"
+            })
     void whatChangesTheExitCodeIsNotified(FindingType type) {
         assertThat(type.severity() == StatusFinding.Severity.NOTE
                         || type.isUnknown()

@@ -1,23 +1,43 @@
 package dev.jangada.operations.fleet;
 
 import dev.jangada.backup.record.RecorderState;
+import dev.jangada.backup.status.FindingType;
+import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.ScheduleSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Judges the documents of one cluster by its settings and the reader's clock. */
+/** Takes the verdict from the documents of one cluster, and adds what has become too old by its settings and the reader's clock. */
 final class Assessment {
     /** As for the dates of backups. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
     /** As in {@code status}. */
     private static final Duration CERTIFICATE_MARGIN = Duration.ofDays(30);
+
+    /** How long a mass deletion needs attention. It is an event, which nothing resolves. */
+    private static final Duration INCIDENT_MAX_AGE = Duration.ofDays(1);
+
+    /** Findings that the overview words itself, from the times in the documents. */
+    private static final Map<FindingType, Set<FleetMessage>> DERIVED = Map.of(
+            FindingType.API_DOWN, Set.of(FleetMessage.CLUSTER_DOWN),
+            FindingType.NO_BACKUP, Set.of(FleetMessage.NO_GOOD_BACKUP),
+            FindingType.BACKUP_TOO_OLD, Set.of(FleetMessage.GOOD_BACKUP_TOO_OLD),
+            FindingType.RUN_NOT_WELL, Set.of(FleetMessage.RUN_FAILED, FleetMessage.RUN_PARTIAL),
+            FindingType.DRILL_FAILED, Set.of(FleetMessage.LAST_DRILL_FAILED),
+            FindingType.RECORDER_BEHIND, Set.of(FleetMessage.RECORDER_LAGS),
+            FindingType.CERTIFICATE_ENDS, Set.of(FleetMessage.CERTIFICATE_EXPIRES, FleetMessage.CERTIFICATE_EXPIRED),
+            FindingType.CERTIFICATE_ENDED, Set.of(FleetMessage.CERTIFICATE_EXPIRED));
 
     private final ScheduleSettings schedule;
     private final Instant now;
@@ -50,6 +70,59 @@ final class Assessment {
         unfinished(document.unfinished());
         document.backups().ifPresentOrElse(this::backups, () -> add(Health.UNKNOWN, FleetMessage.BACKUPS_UNKNOWN));
         document.certificateExpiry().ifPresent(this::certificate);
+        document.incident()
+                .filter(time -> !isOlder(time, INCIDENT_MAX_AGE))
+                .ifPresent(time -> add(Health.DEGRADED, FleetMessage.INCIDENT, time));
+    }
+
+    static boolean isDerived(String code) {
+        return DERIVED.keySet().stream().anyMatch(type -> type.code().equals(code));
+    }
+
+    /** Adds the reported findings that no other sentence covers. Call it last. */
+    void reported(StatusDocument document, Optional<RecorderDocument> recorder) {
+        if (document.verdict().isEmpty()) {
+            document.backups()
+                    .map(StatusDocument.Backups::findings)
+                    .filter(codes -> !codes.isEmpty())
+                    .ifPresent(codes -> add(Health.DEGRADED, FleetMessage.OTHER_FINDINGS, String.join(", ", codes)));
+            return;
+        }
+        // The recorder reports more often than the runs, so it may have returned since.
+        boolean hasReturned = recorder.filter(
+                        known -> known.storedUpTo().isAfter(document.written().minus(RecorderState.MAX_DELAY)))
+                .isPresent();
+        var groups = new LinkedHashMap<List<Object>, List<ReportedVerdict.Finding>>();
+        document.verdict().get().findings().stream()
+                .filter(finding -> finding.health() != Health.OK && !isCovered(finding.code()))
+                .filter(finding -> !hasReturned
+                        || !Set.of(FindingType.RECORDER_BEHIND.code(), FindingType.RECORDER_MISSING.code())
+                                .contains(finding.code()))
+                .forEach(finding -> groups.computeIfAbsent(
+                                List.of(finding.health(), message(finding)), _ -> new ArrayList<>())
+                        .add(finding));
+        groups.values()
+                .forEach(group -> add(
+                        group.getFirst().health(),
+                        message(group.getFirst()),
+                        group.stream().map(ReportedVerdict.Finding::code).collect(Collectors.joining(", "))));
+    }
+
+    private boolean isCovered(String code) {
+        return DERIVED.entrySet().stream()
+                .filter(entry -> entry.getKey().code().equals(code))
+                .anyMatch(entry -> findings.stream()
+                        .anyMatch(finding ->
+                                entry.getValue().contains(finding.sentence().message())));
+    }
+
+    private static FleetMessage message(ReportedVerdict.Finding finding) {
+        if (finding.isUnknown()) {
+            return FleetMessage.UNKNOWN_FINDINGS;
+        }
+        return finding.area().equals(StatusFinding.Area.BACKUPS.word())
+                ? FleetMessage.OTHER_FINDINGS
+                : FleetMessage.CLUSTER_FINDINGS;
     }
 
     void recorder(RecorderDocument recorder) {
@@ -97,9 +170,6 @@ final class Assessment {
                 .filter(time -> isOlder(time, schedule.maxAge()))
                 .ifPresent(time -> add(Health.DOWN, FleetMessage.GOOD_BACKUP_TOO_OLD, time));
         backups.failedDrill().ifPresent(time -> add(Health.DEGRADED, FleetMessage.LAST_DRILL_FAILED, time));
-        if (!backups.findings().isEmpty()) {
-            add(Health.DEGRADED, FleetMessage.OTHER_FINDINGS, String.join(", ", backups.findings()));
-        }
     }
 
     private void certificate(Instant expiry) {

@@ -3,6 +3,7 @@ package dev.jangada.operations.fleet;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.settings.Settings;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,6 +28,10 @@ import java.util.stream.Stream;
 public final class Fleet {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
     private static final int MAX_NAMES_IN_MESSAGE = 20;
+
+    private static final int MAX_DEPTH = 4;
+    private static final Pattern REPOSITORY_KEY = Pattern.compile("(?m)^repository:");
+    private static final int MAX_SETTINGS_BYTES = 1 << 20;
 
     private final Path directory;
     private final String id;
@@ -84,6 +90,43 @@ public final class Fleet {
         } catch (IOException e) {
             throw unreadable(directory, e);
         }
+    }
+
+    /** A warning for each settings file that is not at {@code NAME/jangada.yaml}, and for each directory that cannot be searched. */
+    public List<LocalizedMessage> skipped() {
+        var warnings = new ArrayList<LocalizedMessage>();
+        search(directory, 0, warnings);
+        return warnings;
+    }
+
+    private void search(Path folder, int depth, List<LocalizedMessage> warnings) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.sorted().toList()) {
+                String name = String.valueOf(entry.getFileName());
+                if (name.startsWith(".") || name.equals("lost+found") || (depth == 0 && isCluster(entry))) {
+                    continue;
+                }
+                if (Files.isDirectory(entry)) {
+                    if (depth < MAX_DEPTH) {
+                        search(entry, depth + 1, warnings);
+                    }
+                } else if (entry.endsWith(SettingsFile.DEFAULT_NAME)
+                        || (name.matches(".*\\.ya?ml") && hasRepository(entry))) {
+                    warnings.add(LocalizedMessage.of(FleetMessage.SKIPPED, entry, directory));
+                }
+            }
+        } catch (IOException e) {
+            warnings.add(unreadable(folder, e).localized());
+        }
+    }
+
+    /** Tells settings from other YAML files, such as a kustomization. */
+    private static boolean hasRepository(Path file) throws IOException {
+        return Files.isRegularFile(file)
+                && Files.size(file) <= MAX_SETTINGS_BYTES
+                && REPOSITORY_KEY
+                        .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                        .find();
     }
 
     /** A dangling link, an unreadable directory, a misnamed settings file or a schema without one is most likely a cluster too. */

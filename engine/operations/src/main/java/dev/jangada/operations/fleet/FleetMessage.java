@@ -36,4 +36,8 @@ public enum FleetMessage implements Message {
     CERTIFICATE_EXPIRED,
     OTHER_FINDINGS,
     SAME_CLUSTER,
+    INCIDENT,
+    CLUSTER_FINDINGS,
+    UNKNOWN_FINDINGS,
+    SKIPPED
 }

@@ -36,6 +36,7 @@ public final class FleetMetrics {
 
     private static void add(PrometheusText text, MemberStatus row) {
         addHealth(text, row.health());
+        row.protection().addMetrics(text);
         text.gauge("jangada_fleet_authenticated", "1 if the status was checked with the repository's key.")
                 .sample(row.isAuthenticated() ? 1 : 0);
         row.document()

@@ -1,6 +1,5 @@
 package dev.jangada.operations.fleet;
 
-import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.operations.access.FleetMember;
@@ -83,7 +82,7 @@ public final class FleetReader implements AutoCloseable {
      * @throws Problem if the directory cannot be read or has no cluster
      */
     public Overview overview(Fleet fleet) {
-        return Overview.of(read(fleet.members()));
+        return Overview.of(read(fleet.members())).skipping(fleet.skipped());
     }
 
     /** Reads one cluster. Only an {@link Overview} reports shared repositories. */
@@ -236,13 +235,13 @@ public final class FleetReader implements AutoCloseable {
                 try {
                     recorder = load(location, RecorderDocument.FILE, key)
                             .map(RecorderDocument::parse)
-                            .filter(known -> known.cluster().equals(expected))
-                            .filter(known -> known.written().isAfter(now.minus(RecorderStatus.STOPPED_AFTER)));
+                            .filter(known -> known.cluster().equals(expected));
                     recorder.ifPresent(assessment::recorder);
                 } catch (Problem problem) {
                     assessment.unknown(problem);
                 }
             }
+            assessment.reported(document.get(), recorder);
             return new MemberStatus(
                     member, now, assessment.findings(), document, recorder, key.isPresent(), repository);
         }

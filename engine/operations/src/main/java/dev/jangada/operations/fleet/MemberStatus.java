@@ -1,5 +1,9 @@
 package dev.jangada.operations.fleet;
 
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.State;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
@@ -7,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +69,47 @@ public record MemberStatus(
 
     public Health health() {
         return findings.isEmpty() ? Health.OK : findings.getFirst().health();
+    }
+
+    /** What the last report says protects the cluster. A layer whose data has become too old since is failing. */
+    public Protection protection() {
+        Protection table = document.flatMap(StatusDocument::verdict)
+                .map(ReportedVerdict::protection)
+                .orElse(Protection.UNKNOWN);
+        if (recorder.isPresent()) {
+            boolean isFailing =
+                    has(FleetMessage.RECORDER_LAGS) || findings.stream().anyMatch(MemberStatus::isAboutChanges);
+            table = table.with(
+                    Layer.CONTINUOUS_BACKUP,
+                    _ -> Protection.Row.of(
+                            Layer.CONTINUOUS_BACKUP,
+                            isFailing ? State.FAILING : State.ON,
+                            Optional.of(recorder.get().storedUpTo())));
+        }
+        if (has(FleetMessage.SILENT) || has(FleetMessage.RUN_UNFINISHED)) {
+            table = table.with(Layer.SCHEDULE, row -> row.with(State.FAILING));
+        }
+        if (has(FleetMessage.GOOD_BACKUP_TOO_OLD)) {
+            for (Layer layer : List.of(Layer.OBJECTS, Layer.ETCD, Layer.HOST_FILES, Layer.VOLUMES)) {
+                table = table.with(layer, row -> row.state() == State.ON ? row.with(State.FAILING) : row);
+            }
+        }
+        return table;
+    }
+
+    private boolean has(FleetMessage message) {
+        return findings.stream()
+                .anyMatch(finding -> finding.sentence().message().equals(message));
+    }
+
+    private static boolean isAboutChanges(Finding finding) {
+        return Set.of(FleetMessage.OTHER_FINDINGS, FleetMessage.UNKNOWN_FINDINGS)
+                        .contains(finding.sentence().message())
+                && Stream.of(String.valueOf(finding.sentence().arguments().getFirst())
+                                .split(", ", -1))
+                        .anyMatch(code -> FindingType.of(code)
+                                .flatMap(FindingType::layer)
+                                .equals(Optional.of(Layer.CONTINUOUS_BACKUP)));
     }
 
     public Optional<Instant> lastGoodBackup() {

@@ -15,8 +15,21 @@ import java.util.function.UnaryOperator;
 public final class Overview {
     private final List<MemberStatus> clusters;
 
-    private Overview(List<MemberStatus> clusters) {
+    private final List<LocalizedMessage> skipped;
+
+    private Overview(List<MemberStatus> clusters, List<LocalizedMessage> skipped) {
         this.clusters = clusters;
+        this.skipped = skipped;
+    }
+
+    /** This overview with the warnings of {@link Fleet#skipped}. */
+    public Overview skipping(List<LocalizedMessage> warnings) {
+        return new Overview(clusters, List.copyOf(warnings));
+    }
+
+    /** A warning for each settings file that is in the wrong place. */
+    public List<LocalizedMessage> skipped() {
+        return skipped;
     }
 
     /** Sorts rows, and adds a finding to those that share a repository or back up the same cluster. The finding names the others. */
@@ -30,12 +43,14 @@ public final class Overview {
                 duplicates(rows, MemberStatus::repository, FleetMessage.SHARED_REPOSITORY, isVisible);
         UnaryOperator<MemberStatus> sameCluster = duplicates(
                 rows, row -> row.document().flatMap(StatusDocument::identity), FleetMessage.SAME_CLUSTER, isVisible);
-        return new Overview(rows.stream()
-                .filter(row -> isVisible.test(row.name()))
-                .map(sharing)
-                .map(sameCluster)
-                .sorted(MemberStatus.WORST_FIRST)
-                .toList());
+        return new Overview(
+                rows.stream()
+                        .filter(row -> isVisible.test(row.name()))
+                        .map(sharing)
+                        .map(sameCluster)
+                        .sorted(MemberStatus.WORST_FIRST)
+                        .toList(),
+                List.of());
     }
 
     /** Adds a finding to a row if another row has the same key. */

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param identity a hash that is equal in the documents of the same cluster; see {@link #identityOf}
  * @param certificateExpiry the earliest expiry among the certificates of the API server, etcd and their clients
  * @param hasRecorder whether {@link RecorderDocument} is worth a request
+ * @param verdict what {@code status} said; empty in the documents of older versions
+ * @param incident when the recorder last detected a mass deletion
  */
 public record StatusDocument(
         String cluster,
@@ -35,9 +37,38 @@ public record StatusDocument(
         Optional<String> kubernetes,
         Optional<String> identity,
         Optional<Instant> certificateExpiry,
-        boolean hasRecorder) {
+        boolean hasRecorder,
+        Optional<ReportedVerdict> verdict,
+        Optional<Instant> incident) {
     /** The name of the file in {@code status/}. */
     public static final String FILE = "cluster.json";
+
+    /** A document as older versions write it. */
+    public StatusDocument(
+            String cluster,
+            Instant written,
+            String tool,
+            Optional<Run> run,
+            List<Instant> unfinished,
+            Optional<Backups> backups,
+            Optional<String> kubernetes,
+            Optional<String> identity,
+            Optional<Instant> certificateExpiry,
+            boolean hasRecorder) {
+        this(
+                cluster,
+                written,
+                tool,
+                run,
+                unfinished,
+                backups,
+                kubernetes,
+                identity,
+                certificateExpiry,
+                hasRecorder,
+                Optional.empty(),
+                Optional.empty());
+    }
 
     public StatusDocument {
         unfinished = List.copyOf(unfinished);
@@ -65,7 +96,7 @@ public record StatusDocument(
      * @param lastVerified the newest complete backup with a good verification
      * @param lastPassedDrill the start of the newest drill that passed
      * @param failedDrill the start of the newest drill that ran, if it failed
-     * @param findings the codes of what {@code status} reports about the backups and the overview cannot derive
+     * @param findings for older versions, the codes of the findings that their overview cannot derive
      */
     public record Backups(
             Optional<Instant> lastGood,
@@ -117,6 +148,8 @@ public record StatusDocument(
         DocumentJson.put(json, "kubernetes", kubernetes);
         DocumentJson.put(json, "identity", identity);
         DocumentJson.put(json, "certificateExpiry", certificateExpiry);
+        verdict.ifPresent(known -> known.addTo(json));
+        DocumentJson.put(json, "incident", incident);
         return json.put("recorder", hasRecorder).toString();
     }
 
@@ -142,7 +175,9 @@ public record StatusDocument(
                         json.optional("kubernetes").map(DocumentJson::text),
                         json.optional("identity").map(DocumentJson::text),
                         json.optional("certificateExpiry").map(DocumentJson::time),
-                        json.path("recorder").asBoolean()));
+                        json.path("recorder").asBoolean(),
+                        ReportedVerdict.in(json),
+                        json.optional("incident").map(DocumentJson::time)));
     }
 
     private static Run run(JsonNode json) {

@@ -1,13 +1,8 @@
 package dev.jangada.operations.fleet;
 
-import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.schedule.Headroom;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.StepResult;
-import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
-import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
@@ -18,12 +13,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * Writes the status documents of a cluster into its repository. A failure is a warning and never fails the work that is reported.
@@ -32,16 +24,6 @@ import java.util.stream.Stream;
  */
 public record StatusPublisher(Cluster cluster, String name, Repository repository, Clock clock) {
     private static final Duration LISTING_TIMEOUT = Duration.ofMinutes(1);
-
-    /** Findings that the overview derives from times, so that they stay true as time passes. */
-    private static final Set<String> DERIVED_FINDINGS = Set.of(
-            "no-backup",
-            "backup-too-old",
-            "run-not-well",
-            "runs-unknown",
-            "run-warned",
-            "drill-failed",
-            "recorder-behind");
 
     /**
      * Reports that a scheduled run has started, so that the overview notices if it is killed.
@@ -52,56 +34,58 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
         // The end of the run warns if the document cannot be saved.
         var silent = new StatusPublisher(cluster.withDialog(Notices.SILENT, UserPrompt.NONE), name, repository, clock);
         var earlier = new ArrayList<Instant>();
-        silent.update(old -> {
-            earlier.addAll(old.unfinished());
-            List<Instant> unfinished = earlier.isEmpty() ? List.of(begun) : List.of(earlier.getFirst(), begun);
-            return revised(old, unfinished, old.backups().or(this::backups), old.hasRecorder());
+        silent.update(draft -> {
+            earlier.addAll(draft.unfinished);
+            draft.unfinished = earlier.isEmpty() ? List.of(begun) : List.of(earlier.getFirst(), begun);
+            if (draft.backups.isEmpty()) {
+                draft.refresh(backups());
+            }
         });
         return earlier.reversed().stream().findFirst();
     }
 
     /**
-     * Reports the result of a scheduled run, and the backups that exist now.
+     * Reports the result of a scheduled run.
      *
      * @param seen the status of the cluster after the run
      */
-    public void checked(ClusterStatus seen) {
-        refresh();
+    public void runEnded(RunStatus status, ClusterStatus seen) {
+        boolean isDown = seen.api()
+                .filter(api -> api.isAsked() && api.down().isPresent())
+                .isPresent();
+        update(draft -> {
+            draft.run = Optional.of(new StatusDocument.Run(
+                    status.begun(), status.ended(), status.firstFailure().map(StatusPublisher::failure), isDown));
+            draft.unfinished = List.of();
+            draft.replace(seen);
+        });
     }
 
-    public void runEnded(RunStatus status, ClusterStatus seen) {
-        Optional<ApiStatus> api = seen.api();
-        var run = new StatusDocument.Run(
-                status.begun(),
-                status.ended(),
-                status.firstFailure().map(StatusPublisher::failure),
-                api.filter(it -> it.isAsked() && it.down().isPresent()).isPresent());
-        Optional<Instant> expiry = status.headroom().stream()
-                .flatMap(headroom -> headroom.certificates().stream())
-                .map(Headroom.Certificate::ends)
-                .min(Comparator.naturalOrder());
-        Optional<StatusDocument.Backups> backups = backups();
-        // A cluster that is down shows no certificates, and their expiry may be the reason.
-        update(old -> new StatusDocument(
-                name,
-                clock.instant(),
-                cluster.tool(),
-                Optional.of(run),
-                List.of(),
-                backups,
-                api.flatMap(ApiStatus::version).or(old::kubernetes),
-                api.flatMap(StatusDocument::identityOf).or(old::identity),
-                run.isClusterDown()
-                        ? Stream.concat(expiry.stream(), old.certificateExpiry().stream())
-                                .min(Comparator.naturalOrder())
-                        : expiry.or(old::certificateExpiry),
-                old.hasRecorder()));
+    /** Reports a status of the whole cluster. */
+    public void checked(ClusterStatus seen) {
+        update(draft -> draft.replace(seen));
+    }
+
+    /** Reports a mass deletion. */
+    public void incident(Instant detected) {
+        update(draft -> draft.incident = Optional.of(detected));
+    }
+
+    /** Removes the last run, after the user has removed the schedule. */
+    public void scheduleRemoved() {
+        if (stored().filter(document -> document.cluster().equals(name)).isPresent()) {
+            update(draft -> {
+                draft.run = Optional.empty();
+                draft.unfinished = List.of();
+            });
+            refresh();
+        }
     }
 
     /** Reports the backups and drills that exist now. Call it after a drill or a volume run has stored its result. */
     public void refresh() {
-        Optional<StatusDocument.Backups> backups = backups();
-        update(old -> revised(old, old.unfinished(), backups.or(old::backups), old.hasRecorder()));
+        ClusterStatus seen = backups();
+        update(draft -> draft.refresh(seen));
     }
 
     /**
@@ -138,35 +122,24 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
         var document = new RecorderDocument(name, clock.instant(), cluster.tool(), storedUpTo);
         repository.saveStatus(RecorderDocument.FILE, document.json());
         if (stored.filter(StatusDocument::hasRecorder).isEmpty()) {
-            StatusDocument old = current();
-            repository.saveStatus(
-                    StatusDocument.FILE,
-                    revised(old, old.unfinished(), old.backups().or(this::backups), true)
-                            .json());
+            var draft = new DocumentDraft(current());
+            draft.refresh(backups());
+            draft.hasRecorder = true;
+            save(draft);
         }
     }
 
-    private StatusDocument revised(
-            StatusDocument old,
-            List<Instant> unfinished,
-            Optional<StatusDocument.Backups> backups,
-            boolean hasRecorder) {
-        return new StatusDocument(
-                name,
-                clock.instant(),
-                cluster.tool(),
-                old.run(),
-                unfinished,
-                backups,
-                old.kubernetes(),
-                old.identity(),
-                old.certificateExpiry(),
-                hasRecorder);
+    private void save(DocumentDraft draft) {
+        repository.saveStatus(
+                StatusDocument.FILE,
+                draft.document(name, clock.instant(), cluster.tool()).json());
     }
 
-    private void update(UnaryOperator<StatusDocument> change) {
+    private void update(Consumer<DocumentDraft> change) {
         try {
-            repository.saveStatus(StatusDocument.FILE, change.apply(current()).json());
+            var draft = new DocumentDraft(current());
+            change.accept(draft);
+            save(draft);
         } catch (Problem problem) {
             cluster.notices().warn(FleetMessage.STATUS_NOT_SAVED, problem);
         }
@@ -208,24 +181,8 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
                 result.outcome() == StepResult.Outcome.INCOMPLETE);
     }
 
-    private Optional<StatusDocument.Backups> backups() {
-        ClusterStatus status = new CollectStatus(
-                        cluster.withDialog(Notices.SILENT, UserPrompt.NONE), LISTING_TIMEOUT, clock)
+    private ClusterStatus backups() {
+        return new CollectStatus(cluster.withDialog(Notices.SILENT, UserPrompt.NONE), LISTING_TIMEOUT, clock)
                 .backups(name, reader -> reader.accept(repository));
-        List<String> findings = status.findings().stream()
-                .filter(finding -> finding.area() == StatusFinding.Area.BACKUPS)
-                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
-                .map(finding -> finding.sentence().code())
-                .filter(code -> !DERIVED_FINDINGS.contains(code))
-                .distinct()
-                .toList();
-        return status.backups()
-                .filter(backups -> backups.unreadable().isEmpty())
-                .map(backups -> new StatusDocument.Backups(
-                        backups.usable().map(Backup::time),
-                        backups.verified().map(Backup::time),
-                        backups.drills().lastPassed().map(EvidenceEntry::begun),
-                        backups.drills().failed().map(outcome -> outcome.drill().begun()),
-                        findings));
     }
 }

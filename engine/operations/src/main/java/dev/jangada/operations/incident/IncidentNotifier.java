@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class IncidentNotifier implements RecorderListener {
     private final Incidents incidents;
     private final Supplier<ChangeLog> log;
     private final Notifier notifier;
+    private final Consumer<Instant> detected;
 
     /** The last revision of each timeline. */
     private final Map<String, Long> ends = new HashMap<>();
@@ -46,8 +48,10 @@ public final class IncidentNotifier implements RecorderListener {
      * Creates a listener.
      *
      * @param log opens the stored log; called when the first watch starts, and after each backup
+     * @param detected receives the start of each incident; must not block
      */
-    public IncidentNotifier(Cluster cluster, Supplier<ChangeLog> log, Notifier notifier) {
+    public IncidentNotifier(Cluster cluster, Supplier<ChangeLog> log, Notifier notifier, Consumer<Instant> detected) {
+        this.detected = detected;
         this.cluster = cluster;
         this.incidents = new Incidents(cluster.withAbsoluteHints());
         this.log = log;
@@ -149,6 +153,7 @@ public final class IncidentNotifier implements RecorderListener {
                 incident.countsSentence(),
                 rest);
         notifier.incident(incident.id(), text, command);
+        detected.accept(incident.started());
         cluster.notices().warn(IncidentMessage.DETECTED, incident.title(), command);
     }
 }

@@ -3,7 +3,6 @@ package dev.jangada.operations.notify;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
-import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.RecorderStatus;
@@ -17,6 +16,7 @@ import dev.jangada.notify.outbox.Check;
 import dev.jangada.notify.outbox.Courier;
 import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  * do nothing. Thread-safe.
  */
 public final class Notifier implements AutoCloseable {
-
-    /** The subject for what the recorder reports about itself. Only it can resolve that, because it knows more than a status. */
-    private static final String RECORDER = "recorder";
 
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
     private static final Duration RECORDER_PING_INTERVAL = Duration.ofMinutes(1);
@@ -83,16 +80,7 @@ public final class Notifier implements AutoCloseable {
         this.clock = clock;
         this.targets =
                 new Targets(cluster.settings().notifications(), cluster.user().environment());
-        List<String> names = targets.forMessages().stream().map(Target::name).toList();
-        this.outbox = names.isEmpty()
-                ? null
-                : new Outbox(
-                        cluster.stateFolder().resolve("notifications").resolve(UnitFiles.name(name) + ".json"),
-                        name,
-                        names,
-                        locale,
-                        clock,
-                        cluster.notices()::warn);
+        this.outbox = targets.outbox(cluster, name, locale, clock).orElse(null);
     }
 
     /**
@@ -171,6 +159,11 @@ public final class Notifier implements AutoCloseable {
         return run.firstFailure().map(step -> explain(run, step));
     }
 
+    /** Resolves the failure of a schedule that the user has removed. */
+    public void scheduleRemoved() {
+        report(Topic.SCHEDULED_RUN, Optional.empty(), Check.passed("run"));
+    }
+
     /** A problem in the language of the messages. */
     public String text(Problem problem) {
         return problem.in(locale);
@@ -216,7 +209,7 @@ public final class Notifier implements AutoCloseable {
             report(
                     Topic.RECORDER,
                     targets.recorderPing(),
-                    Check.passed(RECORDER),
+                    Check.passed(StatusChecks.RECORDER),
                     Check.passed(StatusChecks.STORED_CHANGES));
         }
     }
@@ -227,7 +220,7 @@ public final class Notifier implements AutoCloseable {
             report(
                     Topic.RECORDER,
                     targets.recorderPing(),
-                    Check.failed(RECORDER, StatusChecks.RECORDER_BEHIND, why.in(locale)));
+                    Check.failed(StatusChecks.RECORDER, StatusChecks.RECORDER_BEHIND, why.in(locale)));
         }
     }
 
@@ -285,7 +278,8 @@ public final class Notifier implements AutoCloseable {
             queue(() -> {
                 boolean isQueued = false;
                 ClusterStatus seen = status.get();
-                for (var topic : StatusChecks.of(seen, locale).entrySet()) {
+                for (var topic :
+                        StatusChecks.of(seen, locale, messages::openSubjects).entrySet()) {
                     isQueued |= messages.report(topic.getKey(), topic.getValue());
                 }
                 seen.backups().flatMap(BackupStatus::recorder).ifPresent(recorder -> gaps(recorder, seen.at()));

@@ -1,130 +1,167 @@
 package dev.jangada.operations.notify;
 
-import dev.jangada.backup.schedule.Headroom.Certificate;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.DrillStatus;
-import dev.jangada.backup.status.HostStatus;
-import dev.jangada.backup.status.RecorderStatus;
+import dev.jangada.backup.status.FindingType;
+import dev.jangada.backup.status.FindingType.Alarm;
 import dev.jangada.backup.status.StatusFinding;
-import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.notify.Topic;
 import dev.jangada.notify.outbox.Check;
-import dev.jangada.problem.Problem;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Turns a status into checks for the outbox. A subject passes only if the status has looked at it: an unreachable repository or host
- * resolves nothing.
+ * Turns the findings of a status into checks for the outbox. A subject passes only if the status has looked at it: an
+ * unreachable repository or host resolves nothing.
  */
-final class StatusChecks {
-
+record StatusChecks(ClusterStatus status, Locale locale) {
     /** The subject for what the repository shows of the recorder. */
     static final String STORED_CHANGES = "stored-changes";
+
+    /** The subject for what the recorder reports about itself. A status resolves it only if the recorder is switched off. */
+    static final String RECORDER = "recorder";
 
     /** The code that the recorder also uses about itself, so that its problem is notified once. */
     static final String RECORDER_BEHIND = "behind";
 
-    private final ClusterStatus status;
-    private final Locale locale;
-    private final Map<Topic, List<Check>> checks = new EnumMap<>(Topic.class);
+    private static final String HOST = "host";
 
-    private StatusChecks(ClusterStatus status, Locale locale) {
-        this.status = status;
-        this.locale = locale;
-    }
-
-    static Map<Topic, List<Check>> of(ClusterStatus status, Locale locale) {
-        var found = new StatusChecks(status, locale);
-        status.backups().filter(backups -> backups.unreadable().isEmpty()).ifPresent(found::backups);
-        status.certificates().forEach(found::certificate);
-        status.hosts().ifPresent(hosts -> hosts.hosts().forEach(found::host));
-        return found.checks;
-    }
-
-    private void backups(BackupStatus backups) {
-        add(Topic.MISSED_BACKUP, "age", _ -> true, "no-backup", "backup-too-old");
-        add(Topic.DAMAGE, "verification", _ -> true, "verification-failed");
-        add(Topic.DAMAGE, "snapshots", _ -> true, "snapshots-damaged");
-        add(Topic.DAMAGE, "last-backup", _ -> true, "last-made-missing");
-        backups.recorder().filter(recorder -> !recorder.isStopped(status.at())).ifPresent(this::recorder);
-        backups.volumes().ifPresent(this::volumes);
-        drills(backups.drills());
-    }
-
-    private void drills(DrillStatus drills) {
-        add(Topic.DRILL_FAILED, "drill", _ -> true, "drill-failed");
-        // A user who runs drills by hand has already seen these.
-        boolean isScheduled = drills.maxAge().isPresent();
-        add(Topic.DRILLS, "attempts", _ -> isScheduled, "drill-not-run", "drill-too-old");
-        // The status notes it for as long as the backup exists, which is too long for weekly reminders.
-        boolean isNews = drills.olderFailed().map(DrillStatus.Outcome::drill).equals(drills.last());
-        add(Topic.DRILLS, "older", _ -> isScheduled && isNews, "older-drill-failed");
-    }
-
-    private void volumes(VolumeStatus volumes) {
-        add(Topic.DAMAGE, "volumes", _ -> true, "volumes-damaged");
-        // A run that could not be read says nothing about its volumes.
-        if (volumes.maxAge().isPresent() && volumes.newest().isPresent()) {
-            add(Topic.VOLUMES, "age", _ -> true, "volumes-too-old");
-            // With the names in the code, a further volume that fails is notified too.
-            add(Topic.VOLUMES, "gaps", "gaps: " + volumes.gaps().keySet(), findings(_ -> true, "volume-gaps"));
+    /**
+     * The checks of every topic; a topic without any still gets its reminders.
+     *
+     * @param open the subjects of a topic that have a problem
+     */
+    static Map<Topic, List<Check>> of(ClusterStatus status, Locale locale, Function<Topic, Set<String>> open) {
+        var checks = new EnumMap<Topic, List<Check>>(Topic.class);
+        for (Topic topic : Topic.values()) {
+            checks.put(topic, new StatusChecks(status, locale).of(topic, open.apply(topic)));
         }
+        return checks;
     }
 
-    private void recorder(RecorderStatus recorder) {
-        add(Topic.DAMAGE, "proof", _ -> true, "changes-proof-failed");
-        add(Topic.DAMAGE, "changes", _ -> true, "changes-log-damaged");
-        List<Problem> behind = findings(_ -> true, "recorder-behind", "recorder-without-backup");
-        add(Topic.RECORDER, STORED_CHANGES, RECORDER_BEHIND, behind);
-    }
-
-    private void certificate(Certificate certificate) {
-        add(
-                Topic.CERTIFICATES,
-                certificate.name(),
-                finding -> finding.sentence().localized().arguments().contains(certificate.name()),
-                "certificate-ended",
-                "certificate-ends");
-    }
-
-    private void host(HostStatus host) {
-        String name = host.host().name();
-        // Without root, a host shows no certificates.
-        if (host.facts().filter(facts -> !facts.certificates().isEmpty()).isPresent()) {
-            add(
-                    Topic.CERTIFICATES,
-                    "host " + name,
-                    finding -> finding.host().filter(name::equals).isPresent(),
-                    "host-certificates-ended",
-                    "host-certificates-end");
-        }
-    }
-
-    /** Adds the check of a subject, which fails if a finding about it has one of the codes. */
-    private void add(Topic topic, String subject, Predicate<StatusFinding> isAbout, String... codes) {
-        List<Problem> found = findings(isAbout, codes);
-        String code = found.stream().map(Problem::code).distinct().sorted().collect(Collectors.joining(","));
-        add(topic, subject, subject + ": " + code, found);
-    }
-
-    private void add(Topic topic, String subject, String code, List<Problem> found) {
-        String text = found.stream().map(problem -> problem.in(locale)).collect(Collectors.joining("\n"));
-        checks.computeIfAbsent(topic, _ -> new ArrayList<>())
-                .add(found.isEmpty() ? Check.passed(subject) : Check.failed(subject, code, text));
-    }
-
-    private List<Problem> findings(Predicate<StatusFinding> isAbout, String... codes) {
-        return status.findings().stream()
-                .filter(finding -> List.of(codes).contains(finding.sentence().code()))
-                .filter(isAbout)
-                .map(StatusFinding::sentence)
+    private List<Check> of(Topic topic, Set<String> open) {
+        Map<String, List<StatusFinding>> failed = status.findings().stream()
+                .filter(finding -> isAbout(finding.type(), topic) && isNotified(finding))
+                .collect(Collectors.groupingBy(StatusChecks::subject, TreeMap::new, Collectors.toList()));
+        return Stream.concat(
+                        failed.entrySet().stream().map(entry -> failed(entry.getKey(), entry.getValue())),
+                        open.stream()
+                                .filter(subject -> !failed.containsKey(subject) && isChecked(topic, subject))
+                                .map(Check::passed))
                 .toList();
+    }
+
+    private static boolean isAbout(FindingType type, Topic topic) {
+        return type.alarm().filter(alarm -> alarm.topic() == topic).isPresent();
+    }
+
+    private boolean isNotified(StatusFinding finding) {
+        if (finding.severity() != finding.type().severity()) {
+            return false;
+        }
+        if (finding.type() == FindingType.REPOSITORY_UNREADABLE) {
+            // The run that failed for this reason has said so.
+            return !status.has(FindingType.RUN_NOT_WELL);
+        }
+        if (!isAbout(finding.type(), Topic.DRILLS)) {
+            return true;
+        }
+        // A user who runs drills by hand has already seen these. An older failure is noted for as long as its backup
+        // exists,
+        // which is too long for weekly reminders.
+        return status.backups()
+                .map(BackupStatus::drills)
+                .filter(drills -> drills.maxAge().isPresent()
+                        && (finding.type() != FindingType.OLDER_DRILL_FAILED
+                                || drills.olderFailed()
+                                        .map(DrillStatus.Outcome::drill)
+                                        .equals(drills.last())))
+                .isPresent();
+    }
+
+    private static String subject(StatusFinding finding) {
+        if (finding.area() == StatusFinding.Area.CERTIFICATES) {
+            return String.valueOf(finding.sentence().localized().arguments().getFirst());
+        }
+        String subject = finding.type().alarm().orElseThrow().subject();
+        return subject.equals(HOST) ? HOST + " " + finding.host().orElse("") : subject;
+    }
+
+    private Check failed(String subject, List<StatusFinding> findings) {
+        String text =
+                findings.stream().map(finding -> finding.sentence().in(locale)).collect(Collectors.joining("\n"));
+        return Check.failed(subject, code(subject, findings), text);
+    }
+
+    /** A new code is notified. Where a run or the recorder reports the same problem, the code is the same. */
+    private String code(String subject, List<StatusFinding> findings) {
+        FindingType first = findings.getFirst().type();
+        if (subject.equals(STORED_CHANGES)) {
+            return RECORDER_BEHIND;
+        }
+        if (first == FindingType.VOLUMES_FAILED) {
+            return "create-failed";
+        }
+        if (first == FindingType.VOLUME_GAPS) {
+            // With the names in the code, a further volume that fails is notified too.
+            return "gaps: "
+                    + status.backups()
+                            .flatMap(BackupStatus::volumes)
+                            .orElseThrow()
+                            .gaps()
+                            .keySet();
+        }
+        return subject + ": "
+                + findings.stream().map(StatusFinding::code).distinct().sorted().collect(Collectors.joining(","));
+    }
+
+    private boolean isChecked(Topic topic, String subject) {
+        if (subject.startsWith(HOST + " ")) {
+            return isHostChecked(topic, subject.substring(HOST.length() + 1));
+        }
+        if (topic == Topic.CERTIFICATES) {
+            // A certificate that is no longer in use needs no renewal.
+            return status.checked().contains(FindingType.CERTIFICATE_ENDS)
+                    || status.certificates().stream()
+                            .anyMatch(certificate -> certificate.name().equals(subject));
+        }
+        if (topic == Topic.RECORDER && subject.equals(RECORDER)) {
+            return isOff(Layer.CONTINUOUS_BACKUP);
+        }
+        if (topic == Topic.VOLUMES && subject.equals("run")) {
+            return isOff(Layer.VOLUMES);
+        }
+        List<FindingType> types = Stream.of(FindingType.values())
+                .filter(type -> type.alarm().equals(Optional.of(new Alarm(topic, subject))))
+                .toList();
+        return !types.isEmpty() && status.checked().containsAll(types);
+    }
+
+    private boolean isOff(Layer layer) {
+        return status.checked().contains(FindingType.NO_BACKUP)
+                && status.protection().row(layer).state() == State.OFF;
+    }
+
+    /** A host that is no longer in the settings has no problems. Without root, a host shows no certificates. */
+    private boolean isHostChecked(Topic topic, String name) {
+        return status.checked().contains(FindingType.HOST_DISK)
+                && status.hosts().stream()
+                        .flatMap(hosts -> hosts.hosts().stream())
+                        .filter(host -> host.host().name().equals(name))
+                        .allMatch(host -> host.facts()
+                                .filter(facts -> topic != Topic.CERTIFICATES
+                                        || !facts.certificates().isEmpty())
+                                .isPresent());
     }
 }

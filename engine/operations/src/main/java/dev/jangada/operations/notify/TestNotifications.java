@@ -6,6 +6,7 @@ import dev.jangada.notify.Sender;
 import dev.jangada.notify.Target;
 import dev.jangada.notify.Topic;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Clock;

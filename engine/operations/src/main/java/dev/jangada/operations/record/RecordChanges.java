@@ -89,7 +89,8 @@ public final class RecordChanges {
                     cluster.tool(),
                     clock);
             var monitoring = new Monitoring(cluster, name, repository, notifier);
-            var incidents = new IncidentNotifier(cluster, () -> ChangeLog.open(repository, name), notifier);
+            var incidents =
+                    new IncidentNotifier(cluster, () -> ChangeLog.open(repository, name), notifier, reports::incident);
             return new Recorder(repository, request, new Listeners(List.of(listener, monitoring, incidents, reports)))
                     .run();
         }

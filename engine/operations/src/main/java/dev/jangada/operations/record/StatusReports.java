@@ -9,6 +9,9 @@ import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the recorder's status document for the fleet overview, on a thread of its own, so that slow storage delays no tick. */
@@ -16,11 +19,18 @@ final class StatusReports implements RecorderListener, AutoCloseable {
     private final StatusPublisher publisher;
     private @Nullable Background<Boolean> report;
     private Instant reported = Instant.EPOCH;
+    private final AtomicReference<Optional<Instant>> incident = new AtomicReference<>(Optional.empty());
     private boolean wasUpToDate;
     private volatile boolean hasWarned;
 
     StatusReports(StatusPublisher publisher) {
         this.publisher = publisher;
+    }
+
+    /** Reports a mass deletion with the next tick. */
+    synchronized void incident(Instant started) {
+        incident.set(Optional.of(started));
+        reported = Instant.EPOCH;
     }
 
     @Override
@@ -41,6 +51,7 @@ final class StatusReports implements RecorderListener, AutoCloseable {
         try {
             publisher.repository().requireSame();
             publisher.recorded(storedUpTo);
+            Objects.requireNonNull(incident.getAndSet(Optional.empty())).ifPresent(publisher::incident);
             hasWarned = false;
         } catch (Problem problem) {
             if (isUpToDate && !hasWarned && !Thread.currentThread().isInterrupted()) {

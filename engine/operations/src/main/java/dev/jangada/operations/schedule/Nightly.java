@@ -1,11 +1,21 @@
 package dev.jangada.operations.schedule;
 
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.fleet.FleetMessage;
+import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.notify.Notifier;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -122,6 +132,36 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
                 return report.handOver();
             }
             return finish(rest, report, listener);
+        }
+    }
+
+    /**
+     * Ends the alarms about the runs of a cluster, after the user has removed its schedule. Failures are warnings.
+     *
+     * @param locale the language of notifications
+     */
+    public static void switchOff(Cluster cluster, Locale locale) {
+        String name = cluster.backups().requireClusterName();
+        Path state = cluster.stateFolder();
+        for (RunStatusFile file : List.of(
+                RunStatusFile.in(state, name),
+                RunStatusFile.ofVolumes(state, name),
+                RunStatusFile.ofDrills(state, name))) {
+            try {
+                Files.deleteIfExists(file.path());
+            } catch (IOException e) {
+                cluster.notices().warn(NightlyMessage.STATUS_FILE_STAYS, file.path(), FileFailure.reason(e));
+            }
+        }
+        try (Notifier notifier = Notifier.start(cluster, name, locale, cluster.clock())) {
+            notifier.scheduleRemoved();
+        }
+        if (cluster.repository().isConfigured()) {
+            try (Repository repository = cluster.repository().open()) {
+                new StatusPublisher(cluster, name, repository, cluster.clock()).scheduleRemoved();
+            } catch (Problem problem) {
+                cluster.notices().warn(FleetMessage.STATUS_NOT_SAVED, problem);
+            }
         }
     }
 

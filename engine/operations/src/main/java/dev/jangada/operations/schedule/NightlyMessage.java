@@ -14,5 +14,6 @@ enum NightlyMessage implements Message {
     INCOMPLETE_VOLUMES,
     DRILL_FAILED,
     DRILL_NOT_RUN,
-    VOLUMES_UNFINISHED
+    VOLUMES_UNFINISHED,
+    STATUS_FILE_STAYS
 }

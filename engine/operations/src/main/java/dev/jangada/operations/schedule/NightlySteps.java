@@ -23,6 +23,7 @@ import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
+import dev.jangada.operations.record.SwitchRecorder;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -54,7 +55,7 @@ final class NightlySteps implements AutoCloseable {
     private final StepRetries retries;
     private final Instant begun;
     private @Nullable Repository repository;
-    private boolean isRepositoryTried;
+
     private Optional<Instant> unfinishedRun = Optional.empty();
     private @Nullable Backup newBackup;
 
@@ -107,10 +108,15 @@ final class NightlySteps implements AutoCloseable {
     Repository repository() {
         Repository open = repository;
         if (open == null) {
-            isRepositoryTried = true;
+
             open = opened();
             repository = open;
             unfinishedRun = new StatusPublisher(cluster, name, open, request.clock()).runStarted(begun);
+            try {
+                new SwitchRecorder(cluster, name, open).applySettings();
+            } catch (Problem problem) {
+                cluster.notices().warn(problem);
+            }
         }
         return open;
     }
@@ -118,11 +124,6 @@ final class NightlySteps implements AutoCloseable {
     /** The start of the previous run, if the repository shows that it has not reported its end. */
     Optional<Instant> unfinishedRun() {
         return unfinishedRun;
-    }
-
-    /** Whether opening the repository has failed, which the step that needed it has reported. */
-    boolean isRepositoryUnavailable() {
-        return isRepositoryTried && repository == null;
     }
 
     /** Opens the repository, and mounts its disk if it is missing: a file server may have been down when the run started. */

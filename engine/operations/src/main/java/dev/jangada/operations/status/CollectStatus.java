@@ -1,10 +1,13 @@
 package dev.jangada.operations.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.ControlPlaneStatus;
 import dev.jangada.backup.status.InterruptedRestore;
+import dev.jangada.backup.status.ReportedRun;
+import dev.jangada.backup.status.Setup;
 import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.backup.status.StatusRequest.Connector;
@@ -20,11 +23,14 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.ObjectNames;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.kube.model.Json;
+import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -34,9 +40,13 @@ import dev.jangada.settings.ScheduleSettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.maintenance.VolumeStatusReader;
+import java.io.IOException;
 import java.time.Clock;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -115,13 +125,14 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 cluster.repository().isConfigured() ? Optional.of(withVolumes(name, backups)) : Optional.empty(),
                 Optional.of(RunStatusFile.in(cluster.stateFolder(), name)),
                 schedule.maxAge(),
-                schedule.verify().every().map(every -> schedule.maxAge().plus(every)),
+                verifiedMaxAge(),
                 hosts,
                 timeout,
                 cluster.user().prompt()::asked,
                 this::suggestion,
                 () -> interrupted(cluster.restores()),
-                Optional.of(recoveries::unfinished));
+                Optional.of(recoveries::unfinished),
+                setup(name, hosts.isPresent()));
     }
 
     /**
@@ -193,13 +204,14 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 Optional.of(withVolumes(name, backups)),
                 Optional.of(RunStatusFile.in(cluster.stateFolder(), name)),
                 cluster.settings().schedule().maxAge(),
-                Optional.empty(),
+                verifiedMaxAge(),
                 Optional.empty(),
                 timeout,
                 cluster.user().prompt()::asked,
                 this::suggestion,
                 List::of,
-                Optional.empty());
+                Optional.empty(),
+                setup(name, false));
         return ClusterStatus.of(request, clock);
     }
 
@@ -251,6 +263,39 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
         return ClusterStatus.of(request, clock);
     }
 
+    private Optional<Duration> verifiedMaxAge() {
+        ScheduleSettings schedule = cluster.settings().schedule();
+        return schedule.verify().every().map(every -> schedule.maxAge().plus(every));
+    }
+
+    private Setup setup(String name, boolean hasHosts) {
+        Settings settings = cluster.settings();
+        var targets = new Targets(settings.notifications(), cluster.user().environment());
+        return new Setup(
+                hasHosts || settings.drill().local(),
+                !targets.all().isEmpty(),
+                targets.outbox(cluster, name, Locale.ENGLISH, clock).flatMap(Outbox::oldestUnsent),
+                Optional.of(RunStatusFile.ofVolumes(cluster.stateFolder(), name))
+                        .filter(_ -> settings.volumes().enabled()));
+    }
+
+    /** Reads the run from the status document; {@code docs/design} describes its fields. */
+    private static Optional<ReportedRun> reportedRun(Repository repository, String name) {
+        try {
+            JsonNode json =
+                    Json.mapper().readTree(repository.loadStatus("cluster.json").orElse("{}"));
+            return json.optional("run")
+                    .filter(_ -> json.path("cluster").asText().equals(name))
+                    .map(run -> new ReportedRun(
+                            Instant.parse(run.path("begunAt").asText()),
+                            run.optional("failure")
+                                    .map(failure -> failure.path("step").asText() + " ("
+                                            + failure.path("code").asText() + ")")));
+        } catch (Problem | IOException | DateTimeException reportedByTheFleet) {
+            return Optional.empty();
+        }
+    }
+
     /** The age of a run counts from its start, so the limit includes the time that the next one may take. */
     private BackupsReader withVolumes(String name, BackupsReader backups) {
         VolumeSettings volumes = cluster.settings().volumes();
@@ -267,6 +312,11 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
             @Override
             public VolumeStatus.Reader volumes() {
                 return new VolumeStatusReader(name, maxAge);
+            }
+
+            @Override
+            public Optional<ReportedRun> reportedRun(Repository repository) {
+                return CollectStatus.reportedRun(repository, name);
             }
 
             // One drill may be missed, or spent on an older backup that fails.

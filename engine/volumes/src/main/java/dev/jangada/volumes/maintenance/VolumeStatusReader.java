@@ -1,6 +1,7 @@
 package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.problem.LocalizedMessage;
@@ -9,11 +10,13 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,7 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
         Optional<VolumeStatus.Run> newest = Optional.empty();
         Optional<LocalizedMessage> failure = Optional.empty();
         var gaps = new TreeMap<String, LocalizedMessage>();
+        var stored = new HashSet<String>();
         try {
             for (VolumeRuns.Entry entry : entries.subList(first, entries.size())) {
                 VolumeRun run = new VolumeStore(repository).runs().read(entry);
@@ -52,6 +56,10 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
                 run.gaps()
                         .forEach(gap ->
                                 gaps.put(gap.name().toString(), gap.reason().localized()));
+                run.stored().stream()
+                        .map(VolumeRun.Stored::summary)
+                        .filter(volume -> volume.method() != VolumeMethod.DUMP)
+                        .forEach(volume -> stored.add(volume.name().toString()));
                 if (entry.isFull()) {
                     newest = Optional.of(new VolumeStatus.Run(
                             run.started(),
@@ -67,6 +75,14 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
             failure = Optional.of(unreadable.localized());
         }
         Optional<Instant> attempted = entries.reversed().stream().findFirst().map(VolumeRuns.Entry::time);
-        return Optional.of(new VolumeStatus(maxAge, newest, failure, gaps, attempted, verification));
+        stored.removeAll(gaps.keySet());
+        boolean isOfNewestBackup = attempted
+                .filter(last -> snapshots.entrySet().stream()
+                        .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
+                        .noneMatch(backup -> backup.cluster().equals(cluster)
+                                && backup.time().isAfter(last)))
+                .isPresent();
+        return Optional.of(
+                new VolumeStatus(maxAge, newest, failure, gaps, attempted, verification, stored, isOfNewestBackup));
     }
 }

@@ -1,5 +1,6 @@
-package dev.jangada.operations.notify;
+package dev.jangada.operations.notify.targets;
 
+import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.notify.Credentials;
 import dev.jangada.notify.Target;
 import dev.jangada.notify.http.Endpoint;
@@ -7,14 +8,18 @@ import dev.jangada.notify.http.PingUrl;
 import dev.jangada.notify.http.Webhook;
 import dev.jangada.notify.mail.Email;
 import dev.jangada.notify.mail.MailServer;
+import dev.jangada.notify.outbox.Outbox;
+import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.EmailSettings;
 import dev.jangada.settings.NotifySettings;
 import dev.jangada.settings.table.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -70,17 +75,17 @@ public final class Targets {
     }
 
     /** The monitor of scheduled runs. */
-    Optional<Target> runPing() {
+    public Optional<Target> runPing() {
         return settings.pingUrlFile().map(file -> new PingUrl("ping", endpoint(file)));
     }
 
     /** The monitor of the recorder. */
-    Optional<Target> recorderPing() {
+    public Optional<Target> recorderPing() {
         return settings.recorderPingUrlFile().map(file -> new PingUrl("recorder-ping", endpoint(file)));
     }
 
     /** The targets that get a message when a state changes. */
-    List<Target> forMessages() {
+    public List<Target> forMessages() {
         return Stream.of(
                         settings.slackUrlFile().map(this::endpoint).map(Webhook::slack),
                         settings.teamsUrlFile().map(this::endpoint).map(Webhook::teams),
@@ -90,10 +95,19 @@ public final class Targets {
                 .toList();
     }
 
-    List<Target> all() {
+    public List<Target> all() {
         return Stream.of(runPing().stream(), recorderPing().stream(), forMessages().stream())
                 .flatMap(targets -> targets)
                 .toList();
+    }
+
+    /** The outbox of a cluster; empty if no target gets messages. */
+    public Optional<Outbox> outbox(Cluster cluster, String name, Locale locale, Clock clock) {
+        List<String> names = forMessages().stream().map(Target::name).toList();
+        Path file = cluster.stateFolder().resolve("notifications").resolve(UnitFiles.name(name) + ".json");
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Outbox(file, name, names, locale, clock, cluster.notices()::warn));
     }
 
     private Endpoint endpoint(Path urlFile) {

@@ -1,0 +1,189 @@
+package dev.jangada.backup.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.BackedUpHost;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.Protection.Count;
+import dev.jangada.backup.protection.Protection.Row;
+import dev.jangada.backup.protection.State;
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.SelectionJson;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Fills the table of protection. The repository says whether a layer is on, and only the findings whether it is failing. */
+record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProbes.RunProbe runs) {
+
+    Protection table() {
+        return new Protection(
+                Stream.of(Layer.values()).map(this::facts).map(this::judged).toList());
+    }
+
+    private Row judged(Row row) {
+        List<StatusFinding> findings = status.findings().stream()
+                .filter(finding -> finding.type().layer().equals(Optional.of(row.layer())))
+                // A note about a layer that is off is only information.
+                .filter(finding -> row.state() != State.OFF || finding.severity() != StatusFinding.Severity.NOTE)
+                .toList();
+        if (!findings.isEmpty()) {
+            return row.with(findings.stream().allMatch(StatusFinding::isUnknown) ? State.UNKNOWN : State.FAILING);
+        }
+        boolean isPartOfBackups = row.layer() == Layer.ETCD || row.layer() == Layer.HOST_FILES;
+        return isPartOfBackups && row.state() == State.ON && status.has(FindingType.BACKUP_TOO_OLD)
+                ? row.with(State.FAILING)
+                : row;
+    }
+
+    private Row facts(Layer layer) {
+        Optional<BackupStatus> read =
+                status.backups().filter(backups -> backups.unreadable().isEmpty());
+        if (read.isEmpty() && layer != Layer.NOTIFICATIONS) {
+            Row row = Row.of(
+                    layer,
+                    status.backups().isEmpty() && order.maxAge().isPositive() ? State.OFF : State.UNKNOWN,
+                    Optional.empty());
+            return layer == Layer.OBJECTS || row.state() != State.OFF ? row : row.needing(Layer.OBJECTS);
+        }
+        return switch (layer) {
+            case OBJECTS -> objects(read.orElseThrow());
+            case ETCD ->
+                row(
+                        layer,
+                        read.orElseThrow()
+                                .layers()
+                                .regular()
+                                .filter(Backup::withEtcd)
+                                .isPresent(),
+                        read.orElseThrow().layers().withEtcd().map(Backup::time));
+            case HOST_FILES -> hostFiles(read.orElseThrow().layers());
+            case VOLUMES -> volumes(read.orElseThrow().volumes());
+            case CONTINUOUS_BACKUP -> recorder(read.orElseThrow());
+            case SCHEDULE -> schedule(read.orElseThrow().layers());
+            case VERIFICATION ->
+                row(
+                        layer,
+                        order.verifiedMaxAge().isPresent(),
+                        read.orElseThrow().verified().map(Backup::time));
+            case DRILL -> drill(read.orElseThrow());
+            case SECOND_COPY -> row(layer, false, Optional.empty());
+            case NOTIFICATIONS ->
+                row(
+                        layer,
+                        order.setup().hasTargets(),
+                        order.setup().oldestUnsent().filter(_ -> status.has(FindingType.NOTIFICATIONS_UNSENT)));
+        };
+    }
+
+    private static Row row(Layer layer, boolean isOn, Optional<Instant> last) {
+        return Row.of(layer, isOn ? State.ON : State.OFF, last);
+    }
+
+    /** A layer that is set up, but has no result yet, is unknown. */
+    private static Row scheduled(Layer layer, boolean isScheduled, Optional<Instant> last) {
+        return isScheduled && last.isEmpty() ? Row.of(layer, State.UNKNOWN, last) : row(layer, isScheduled, last);
+    }
+
+    private static Row objects(BackupStatus backups) {
+        Row row = row(Layer.OBJECTS, true, backups.usable().map(Backup::time));
+        if (backups.usable().isEmpty()) {
+            return row.with(State.FAILING);
+        }
+        if (backups.usable().get().holds() == Backup.Holds.ALL) {
+            return row;
+        }
+        return row.omitting(backups.layers()
+                .manifest()
+                .filter(_ -> backups.layers().regular().equals(backups.usable()))
+                .map(manifest -> SelectionJson.of(manifest.selection()).properties().stream()
+                        .filter(field -> !field.getValue()
+                                .equals(SelectionJson.of(Selection.ALL).get(field.getKey())))
+                        .map(field -> field.getKey() + "="
+                                + (field.getValue().isArray()
+                                        ? field.getValue()
+                                                .valueStream()
+                                                .map(JsonNode::asText)
+                                                .collect(Collectors.joining(","))
+                                        : field.getValue().asText()))
+                        .collect(Collectors.joining(" ")))
+                .orElse(Row.SOME));
+    }
+
+    private Row hostFiles(StoredLayers stored) {
+        boolean isOn = stored.regular().filter(Backup::withHosts).isPresent();
+        if (isOn && stored.manifest().isEmpty()) {
+            return Row.of(Layer.HOST_FILES, State.UNKNOWN, Optional.empty());
+        }
+        List<BackedUpHost> tried =
+                stored.manifest().map(manifest -> manifest.hostFiles().hosts()).orElse(List.of());
+        int configured = status.hosts()
+                .map(hosts -> hosts.hosts().size() + hosts.leftOut())
+                .orElse(0);
+        int total = Math.max(
+                tried.size(),
+                Math.max(configured, status.api().map(ApiStatus::nodes).orElse(0)));
+        long read = tried.stream().filter(BackedUpHost::isRead).count();
+        Row row = row(Layer.HOST_FILES, read > 0, stored.withHosts().map(Backup::time));
+        return total == 0 ? row : row.with(new Count(read, total));
+    }
+
+    private Row volumes(Optional<VolumeStatus> volumes) {
+        Optional<VolumeStatus.Run> newest = volumes.flatMap(VolumeStatus::newest);
+        Set<String> stored = volumes.map(VolumeStatus::stored).orElse(Set.of());
+        Optional<Count> count = status.api()
+                .flatMap(ApiStatus::claims)
+                .map(live -> new Count(live.stream().filter(stored::contains).count(), live.size()))
+                .or(() -> newest.map(run -> new Count(
+                        stored.size(),
+                        stored.size()
+                                + run.notCovered()
+                                + volumes.orElseThrow().gaps().size())));
+        Row row = scheduled(
+                Layer.VOLUMES,
+                volumes.flatMap(VolumeStatus::maxAge).isPresent(),
+                newest.map(VolumeStatus.Run::started));
+        return count.map(row::with).orElse(row);
+    }
+
+    private static Row recorder(BackupStatus backups) {
+        boolean isOn = backups.layers().isRecorderExpected();
+        Row row = row(
+                Layer.CONTINUOUS_BACKUP,
+                isOn,
+                backups.recorder()
+                        .filter(_ -> isOn)
+                        .map(recorder -> recorder.storedUpTo().time()));
+        return isOn || backups.layers().withEtcd().isPresent() ? row : row.needing(Layer.ETCD);
+    }
+
+    private Row schedule(StoredLayers stored) {
+        Optional<Instant> last = Stream.concat(
+                        runs.last().map(RunStatus::begun).stream(), stored.run().map(ReportedRun::begun).stream())
+                .max(Comparator.naturalOrder());
+        return last.isEmpty() && runs.unreadable().isPresent()
+                ? Row.of(Layer.SCHEDULE, State.UNKNOWN, last)
+                : row(Layer.SCHEDULE, last.isPresent(), last);
+    }
+
+    private Row drill(BackupStatus backups) {
+        Row row = scheduled(
+                Layer.DRILL,
+                backups.drills().maxAge().isPresent(),
+                backups.drills().lastPassed().map(EvidenceEntry::begun));
+        if (row.state() != State.OFF) {
+            return row;
+        }
+        if (backups.layers().withEtcd().isEmpty()) {
+            return row.needing(Layer.ETCD);
+        }
+        return order.setup().hasDrillPlace() ? row : row.needing(Layer.HOST_FILES);
+    }
+}

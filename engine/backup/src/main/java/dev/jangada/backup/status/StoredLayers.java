@@ -1,0 +1,56 @@
+package dev.jangada.backup.status;
+
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a repository holds of the layers of protection, beyond the newest backup.
+ *
+ * @param regular the newest backup that was not limited, unless it is known to be damaged
+ * @param manifest that of {@code regular}, if it has host files or a selection and can be read
+ * @param withEtcd the newest such backup with an etcd snapshot
+ * @param withHosts the newest such backup with host files
+ * @param isRecorderExpected whether continuous backup is switched on
+ * @param run the last scheduled run that has reported
+ */
+public record StoredLayers(
+        Optional<Backup> regular,
+        Optional<BackupManifest> manifest,
+        Optional<Backup> withEtcd,
+        Optional<Backup> withHosts,
+        boolean isRecorderExpected,
+        Optional<ReportedRun> run) {
+    static final StoredLayers NONE = new StoredLayers(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
+
+    /** @param intact the backups that are not known to be damaged, oldest first */
+    static StoredLayers of(
+            Repository repository, List<Backup> intact, boolean isRecorderExpected, Optional<ReportedRun> run) {
+        List<Backup> newestFirst = intact.reversed().stream()
+                .filter(backup -> backup.holds() != Backup.Holds.PART)
+                .toList();
+        Optional<Backup> regular = newestFirst.stream().findFirst();
+        return new StoredLayers(
+                regular,
+                // Reading a manifest loads the index.
+                regular.filter(backup -> backup.withHosts() || backup.holds() == Backup.Holds.SELECTION)
+                        .flatMap(backup -> manifest(repository, backup)),
+                newestFirst.stream().filter(Backup::withEtcd).findFirst(),
+                newestFirst.stream().filter(Backup::withHosts).findFirst(),
+                isRecorderExpected,
+                run);
+    }
+
+    private static Optional<BackupManifest> manifest(Repository repository, Backup backup) {
+        try {
+            return Optional.of(new Backups(repository).manifest(backup));
+        } catch (Problem shownAsUnknown) {
+            return Optional.empty();
+        }
+    }
+}

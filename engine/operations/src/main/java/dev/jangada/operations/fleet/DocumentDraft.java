@@ -1,0 +1,97 @@
+package dev.jangada.operations.fleet;
+
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.schedule.Headroom;
+import dev.jangada.backup.status.ApiStatus;
+import dev.jangada.backup.status.BackupStatus;
+import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.backup.status.FindingType;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The next version of a {@link StatusDocument}. What its writer does not know stays as it was. */
+final class DocumentDraft {
+    Optional<StatusDocument.Run> run;
+    List<Instant> unfinished;
+    Optional<StatusDocument.Backups> backups;
+    boolean hasRecorder;
+    Optional<Instant> incident;
+    private Optional<String> kubernetes;
+    private Optional<String> identity;
+    private Optional<Instant> certificateExpiry;
+    private Optional<ReportedVerdict> verdict;
+
+    DocumentDraft(StatusDocument old) {
+        run = old.run();
+        unfinished = old.unfinished();
+        backups = old.backups();
+        hasRecorder = old.hasRecorder();
+        incident = old.incident();
+        kubernetes = old.kubernetes();
+        identity = old.identity();
+        certificateExpiry = old.certificateExpiry();
+        verdict = old.verdict();
+    }
+
+    /** Takes everything from a status of the whole cluster. */
+    void replace(ClusterStatus seen) {
+        kubernetes = seen.api().flatMap(ApiStatus::version).or(() -> kubernetes);
+        identity = seen.api().flatMap(StatusDocument::identityOf).or(() -> identity);
+        // A cluster that is down shows no certificates, and their expiry may be the reason.
+        boolean isUp = seen.api().filter(api -> api.down().isEmpty()).isPresent();
+        certificateExpiry = Stream.concat(
+                        seen.certificates().stream().map(Headroom.Certificate::ends),
+                        certificateExpiry.filter(_ -> !isUp).stream())
+                .min(Comparator.naturalOrder())
+                .or(() -> certificateExpiry);
+        take(seen, ReportedVerdict.of(seen));
+    }
+
+    /** Takes what a check of only the repository has found, if that could be read. */
+    void refresh(ClusterStatus seen) {
+        if (seen.checked().contains(FindingType.NO_BACKUP)) {
+            take(seen, verdict.map(old -> old.refreshed(seen)).orElseGet(() -> ReportedVerdict.of(seen)));
+        }
+    }
+
+    private void take(ClusterStatus seen, ReportedVerdict reported) {
+        verdict = Optional.of(reported);
+        Optional<BackupStatus> read =
+                seen.backups().filter(stored -> stored.unreadable().isEmpty());
+        if (seen.checked().contains(FindingType.RECORDER_BEHIND)) {
+            hasRecorder = read.orElseThrow().layers().isRecorderExpected();
+        }
+        List<String> codes = reported.findings().stream()
+                .filter(finding -> finding.health() != Health.OK)
+                .map(ReportedVerdict.Finding::code)
+                .filter(code -> !Assessment.isDerived(code))
+                .distinct()
+                .toList();
+        backups = read.map(stored -> new StatusDocument.Backups(
+                stored.usable().map(Backup::time),
+                stored.verified().map(Backup::time),
+                stored.drills().lastPassed().map(EvidenceEntry::begun),
+                stored.drills().failed().map(outcome -> outcome.drill().begun()),
+                codes));
+    }
+
+    StatusDocument document(String cluster, Instant written, String tool) {
+        return new StatusDocument(
+                cluster,
+                written,
+                tool,
+                run,
+                unfinished,
+                backups,
+                kubernetes,
+                identity,
+                certificateExpiry,
+                hasRecorder,
+                verdict,
+                incident);
+    }
+}

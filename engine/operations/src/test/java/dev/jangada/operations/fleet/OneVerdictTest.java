@@ -1,0 +1,321 @@
+package dev.jangada.operations.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.RecorderSwitch;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.Protection.Count;
+import dev.jangada.backup.protection.State;
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepResult;
+import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.backup.status.FindingType;
+import dev.jangada.backup.status.StatusFinding;
+import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.FakeReceiver;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.ClusterOverrides;
+import dev.jangada.operations.access.FakeUser;
+import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.notify.Notifier;
+import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.status.CollectStatus;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
+import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The status, the fleet, the notifications and the ping say the same. The real publisher writes all documents. */
+@Timeout(300)
+class OneVerdictTest {
+    private static final String NAME = StoredNights.CLUSTER;
+
+    private final Path folder;
+    private Instant now = StoredNights.night(0).plusSeconds(3600);
+
+    @AutoClose
+    final StoredNights nights;
+
+    @AutoClose
+    final FakeReceiver webhook = FakeReceiver.start();
+
+    @AutoClose
+    final FakeReceiver monitor = FakeReceiver.start();
+
+    OneVerdictTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        nights = new StoredNights(folder, "");
+        webhook.writeUrl(folder.resolve("webhook"));
+        monitor.writeUrl(folder.resolve("ping"));
+        configure("");
+    }
+
+    private void configure(String more) throws IOException {
+        Files.createDirectories(folder.resolve("fleet/cais"));
+        Files.writeString(folder.resolve("fleet/cais/jangada.yaml"), """
+        cluster: {name: cais, kubeconfig: %1$s/kubeconfig}
+        repository: {url: %1$s/repository}
+        schedule: {verify: never, retryUnreachable: 0min}
+        notify: {webhookUrlFile: %1$s/webhook, pingUrlFile: %1$s/ping}
+        """.formatted(folder) + more);
+    }
+
+    private Clock clock() {
+        return Clock.fixed(now, ZoneOffset.UTC);
+    }
+
+    private Map<String, String> environment() {
+        return Map.of("HOME", folder.toString(), "JANGADA_PASSWORD", "senha");
+    }
+
+    private Cluster cluster() {
+        return new Cluster(
+                new FakeUser().setup(environment(), Optional.of(folder.resolve("fleet/cais/jangada.yaml"))),
+                "test",
+                ClusterOverrides.NONE,
+                FakeUser.HINTS);
+    }
+
+    private ClusterStatus status() {
+        return new CollectStatus(cluster(), Duration.ofMinutes(1), clock())
+                .backups(NAME, reader -> reader.accept(nights.repository()));
+    }
+
+    private StatusPublisher publisher() {
+        return new StatusPublisher(cluster(), NAME, nights.repository(), clock());
+    }
+
+    private RunStatus run(StepResult... steps) {
+        return RunStatus.of(Optional.empty(), NAME, "test", now, now, List.of(steps), Optional.empty());
+    }
+
+    private Overview overview() {
+        try (var reader = new FleetReader(environment(), Duration.ofMinutes(1), clock())) {
+            return reader.overview(Fleet.in(folder.resolve("fleet")));
+        }
+    }
+
+    private MemberStatus row() {
+        return overview().clusters().getFirst();
+    }
+
+    /** The messages that a status causes. */
+    private List<String> notified(ClusterStatus status) {
+        int before = webhook.requests().size();
+        try (Notifier notifier = Notifier.start(cluster(), NAME, Locale.ENGLISH, clock())) {
+            notifier.check(() -> status);
+        }
+        return messages().subList(before, webhook.requests().size());
+    }
+
+    private List<String> messages() {
+        return webhook.requests().stream()
+                .map(request -> request.json().path("topic").asText() + " "
+                        + request.json().path("state").asText())
+                .toList();
+    }
+
+    private static StatusFinding finding(FindingType type) {
+        return StatusFinding.saying(type, new Problem(ExitCode.DONE, new FakeMessage(type.code())));
+    }
+
+    private record FakeMessage(String name) implements Message {
+        @Override
+        public String in(Locale locale, @Nullable Object... arguments) {
+            return name;
+        }
+    }
+
+    @Test
+    void theFleetHasTheExitCodeOfTheStatusForEveryFinding() {
+        var _ = nights.backUp(0);
+        ClusterStatus healthy = status();
+        for (FindingType type : FindingType.values()) {
+            ClusterStatus status = healthy.withFindings(List.of(finding(type)));
+            publisher().runEnded(run(), status);
+            assertThat(row().health().exitCode())
+                    .as(type.code())
+                    .isEqualTo(status.verdict().exitCode());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NO_NODE_READY,DOWN,cluster",
+        "ETCD_MEMBER_DOWN,DEGRADED,cluster",
+        "HOST_CERTIFICATES_END,DEGRADED,certificates"
+    })
+    void aProblemOfTheClusterStaysUntilItIsCheckedAgain(FindingType type, Health health, String topic) {
+        var _ = nights.backUp(0);
+        ClusterStatus status = status().withFindings(List.of(finding(type)));
+        publisher().runEnded(run(), status);
+        assertThat(notified(status)).containsExactly(topic + " problem");
+
+        publisher().refresh();
+
+        assertThat(row().health()).isEqualTo(health);
+        assertThat(notified(status())).as("only the repository was checked").isEmpty();
+    }
+
+    @Test
+    void aFailedPruneNeedsAttentionOnEveryMachineUntilTheScheduleIsRemoved() {
+        var _ = nights.backUp(0);
+        publisher()
+                .runEnded(
+                        run(new StepResult(
+                                Step.PRUNE,
+                                StepResult.Outcome.FAILED,
+                                now,
+                                Duration.ZERO,
+                                ExitCode.FAILED,
+                                Optional.empty(),
+                                List.of(),
+                                Map.of())),
+                        status());
+
+        assertThat(status().verdict().exitCode())
+                .isEqualTo(row().health().exitCode())
+                .isEqualTo(ExitCode.INCOMPLETE);
+        now = now.plus(Duration.ofDays(100));
+        assertThat(status().has(FindingType.RUN_NOT_WELL)).isTrue();
+        assertThat(status().protection().row(Layer.SCHEDULE).state()).isEqualTo(State.FAILING);
+
+        Nightly.switchOff(cluster(), Locale.ENGLISH);
+        assertThat(status().protection().row(Layer.SCHEDULE).state()).isEqualTo(State.OFF);
+    }
+
+    @Test
+    void anOldBackupFailsEverywhereAndIsRepeated() {
+        var _ = nights.backUp(0);
+        publisher().runEnded(run(), status());
+        now = now.plus(Duration.ofDays(2));
+
+        assertThat(status().verdict().exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+        assertThat(row().health()).isEqualTo(Health.DOWN);
+        assertThat(row().protection().layers(State.FAILING))
+                .isEqualTo(status().protection().layers(State.FAILING))
+                .containsExactly(Layer.OBJECTS, Layer.ETCD, Layer.SCHEDULE);
+        for (int week = 0; week < 4; week++) {
+            assertThat(notified(status())).containsExactly("missed-backup problem");
+            now = now.plus(Duration.ofDays(7));
+        }
+    }
+
+    @Test
+    void whatIsOffIsShownAndChangesNoExitCode() {
+        var _ = nights.backUp(0);
+
+        assertThat(status().verdict().exitCode()).isEqualTo(ExitCode.DONE);
+        assertThat(status().protection().layers(State.ON))
+                .containsExactly(Layer.OBJECTS, Layer.ETCD, Layer.NOTIFICATIONS);
+        assertThat(status().protection().layers(State.OFF)).hasSize(7);
+    }
+
+    @Test
+    void aFailedVolumeIsCountedInTheStatusAndTheFleet() throws IOException {
+        configure("volumes: true\n");
+        var _ = nights.backUpWith(0, "data", "logs", "!uploads");
+        publisher().runEnded(run(), status());
+
+        Protection.Row volumes = status().protection().row(Layer.VOLUMES);
+        assertThat(volumes.state()).isEqualTo(State.FAILING);
+        assertThat(volumes.count()).contains(new Count(2, 3));
+        assertThat(volumes.loss(now)).hasToString("59 min of changes, and 1 PVC");
+        assertThat(row().protection().row(Layer.VOLUMES)).isEqualTo(volumes);
+    }
+
+    @Test
+    void aDeadRecorderFailsUntilItIsSwitchedOff() {
+        var _ = nights.backUp(0);
+        nights.recordUpTo(1);
+        var _ = nights.backUp(40);
+        now = StoredNights.night(40).plusSeconds(60);
+        publisher().runEnded(run(), status());
+
+        assertThat(notified(status())).containsExactly("recorder problem");
+        assertThat(row().health()).isEqualTo(Health.DEGRADED);
+        assertThat(row().protection().layers(State.FAILING)).containsExactly(Layer.CONTINUOUS_BACKUP);
+
+        RecorderSwitch.switchOff(ChangeLog.open(nights.repository(), NAME));
+        publisher().refresh();
+        assertThat(notified(status())).containsExactly("recorder ok");
+        assertThat(row().health()).isEqualTo(Health.OK);
+    }
+
+    @Test
+    void theFleetShowsARecentIncidentAndSkippedSettings() throws IOException {
+        var _ = nights.backUp(0);
+        publisher().incident(now);
+        publisher().runEnded(run(), status());
+        Files.writeString(folder.resolve("fleet/recife.yaml"), "repository: {url: /srv/recife}");
+        Files.writeString(folder.resolve("fleet/kustomization.yaml"), "resources: []");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("fleet/europe/lisbon")).resolve("jangada.yaml"), "");
+
+        assertThat(row().findings())
+                .extracting(finding -> finding.sentence().code())
+                .containsExactly("incident");
+        assertThat(overview().skipped())
+                .extracting(warning -> String.valueOf(warning.arguments().getFirst()))
+                .containsExactly(folder + "/fleet/europe/lisbon/jangada.yaml", folder + "/fleet/recife.yaml");
+    }
+
+    @Test
+    @Tag("lab")
+    void aRunNotifiesOfNodesAndPingsOnceAfterItsVolumes() throws IOException {
+        try (ControlPlane live = ControlPlane.start()) {
+            Files.copy(live.kubeconfig(), folder.resolve("kubeconfig"));
+            Path node = Files.writeString(
+                    folder.resolve("node.yaml"), "{apiVersion: v1, kind: Node, metadata: {name: node1}}");
+            var _ = live.kubectl("create", "-f", node.toString()).orFail();
+            var nightly = new Nightly(cluster(), Locale.ENGLISH, Optional.empty());
+
+            assertThat(nightly.run(Nightly.Listener.NONE).exitCode()).isEqualTo(ExitCode.DONE);
+            now = Instant.now();
+            assertThat(row().health()).isEqualTo(Health.DOWN);
+            assertThat(messages()).containsExactly("cluster problem");
+
+            // Without hosts, no volume can be read.
+            configure("volumes: true\n");
+            Path claim = Files.writeString(folder.resolve("claim.yaml"), """
+        {apiVersion: v1, kind: PersistentVolume, metadata: {name: data}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv/data}}}
+        ---
+        {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: default}, spec: {volumeName: data, resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOnce]}}
+        """);
+            var _ = live.kubectl("create", "-f", claim.toString()).orFail();
+            Nightly.Result result = new Nightly(cluster(), Locale.ENGLISH, Optional.empty()).run(Nightly.Listener.NONE);
+
+            assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+            assertThat(result.status()
+                            .orElseThrow()
+                            .protection()
+                            .row(Layer.VOLUMES)
+                            .count())
+                    .contains(new Count(0, 1));
+            assertThat(monitor.requests())
+                    .extracting(request -> request.target().endsWith("/fail"))
+                    .containsExactly(false, true);
+        }
+    }
+}
