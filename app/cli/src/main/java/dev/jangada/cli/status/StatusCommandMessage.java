@@ -80,5 +80,6 @@ public enum StatusCommandMessage implements Message {
     LAST_VOLUMES,
     VOLUMES_FACT,
     LAST_DRILL,
-    NEXT_STEP
+    NEXT_STEP,
+    HOLD_COLUMNS
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
@@ -27,7 +28,27 @@ final class StatusJson {
 
     /** The status of a whole cluster. */
     static ObjectNode of(ClusterStatus status, Function<String[], String> command) {
-        return of(status).set("protection", status.protection().json(status.at(), command));
+        ObjectNode json = of(status).set("protection", status.protection().json(status.at(), command));
+        status.backups().filter(backups -> backups.unreadable().isEmpty()).ifPresent(backups -> {
+            ArrayNode holds = json.putArray("holds");
+            backups.holds().forEach(hold -> holds.add(hold(hold, command)));
+        });
+        return json;
+    }
+
+    private static ObjectNode hold(Hold hold, Function<String[], String> command) {
+        ObjectNode json = Json.object()
+                .put("subject", hold.subject())
+                .put("reason", hold.reason().code())
+                .put("needsAttention", hold.needsAttention())
+                .put("since", hold.since().toString())
+                .put("bytes", hold.bytes())
+                .put("accept", StatusText.accept(hold, command));
+        hold.until().ifPresent(time -> json.put("until", time.toString()));
+        hold.copy()
+                .ifPresent(copy -> json.put("source", copy.source())
+                        .put("time", copy.time().toString()));
+        return json;
     }
 
     static ObjectNode of(ClusterStatus status) {

@@ -2,6 +2,7 @@ package dev.jangada.cli.status;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.moment.Moments;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.record.RecorderState;
@@ -76,6 +77,7 @@ final class StatusText {
         facts(status);
         found.wal().ifPresent(wal -> row(StatusCommandMessage.WAL, wal(wal, status.at())));
         protection(status, command);
+        status.backups().ifPresent(backups -> holds(backups.holds()));
         status.etcd().ifPresent(etcd -> table(new EtcdText(terminal).table(etcd)));
         status.hosts().ifPresent(hosts -> table(new HostText(terminal).table(hosts, status.findings())));
     }
@@ -130,6 +132,24 @@ final class StatusText {
                     (step, names) -> terminal.say(StatusCommandMessage.NEXT_STEP, String.join(", ", names), step));
             isAfterEmptyLine = false;
         }
+    }
+
+    /** Those that need attention are findings too, with their next step. */
+    private void holds(List<Hold> holds) {
+        var table = new TextTable(4, 2);
+        table.row(List.of(terminal.text(StatusCommandMessage.HOLD_COLUMNS).split("\\|", -1)));
+        holds.forEach(hold -> table.row(Stream.of(
+                        hold.subject(),
+                        hold.copy().map(Hold.Copy::source).orElse("-"),
+                        terminal.size(hold.bytes()),
+                        terminal.text(hold.why()))
+                .map(Terminal::printable)
+                .toList()));
+        table(holds.isEmpty() ? List.of() : table.lines());
+    }
+
+    static String accept(Hold hold, Function<String[], String> command) {
+        return command.apply(new String[] {"jangada", "backup", "create", "--accept", hold.subject()});
     }
 
     private void facts(ClusterStatus status) {

@@ -105,7 +105,7 @@ class FleetTest {
         addChanged("running", "\"unfinished\":\\[", "$0\"" + now + "\"");
         addRecorder("recording", Duration.ofMinutes(3), Duration.ofSeconds(40));
         addRecorder("lagging", Duration.ofHours(1), Duration.ofSeconds(1));
-        addRecorder("switched-off", Duration.ofDays(4), Duration.ZERO);
+        addRecorder("long-dead", Duration.ofDays(4), Duration.ZERO);
         fleet.settings("typo", "/nowhere", "retenshun: 3\n");
         fleet.settings("bad name", "/nowhere", "");
 
@@ -126,10 +126,10 @@ class FleetTest {
                         "drill: degraded last-drill-failed",
                         "killed: degraded run-unfinished",
                         "lagging: degraded recorder-lags",
+                        "long-dead: degraded recorder-lags",
                         "good: ok",
                         "recording: ok",
-                        "running: ok",
-                        "switched-off: ok");
+                        "running: ok");
         assertThat(fleet.row("typo").at("/findings/0/sentence").asText()).contains("retenshun");
         assertThat(fleet.row("recording").path("recorderLagSeconds").asInt()).isEqualTo(40);
         assertThat(fleet.row("lagging").path("recorderLagSeconds").asInt()).isGreaterThan(3600);

@@ -11,6 +11,8 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The state of the backups of a cluster.
@@ -50,6 +53,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param recorderUnknown why it is unknown whether there are
  * @param volumes the volume backups, if there are any or the settings ask for them
  * @param drills the drills
+ * @param holds the open holds, those that need attention first
+ * @param openDamage what checks have found damaged or missing, apart from backups
  * @param layers what else the table of protection needs
  */
 public record BackupStatus(
@@ -74,6 +79,8 @@ public record BackupStatus(
         Optional<Problem> recorderUnknown,
         Optional<VolumeStatus> volumes,
         DrillStatus drills,
+        List<Hold> holds,
+        Optional<Problem> openDamage,
         StoredLayers layers) {
 
     public BackupStatus {
@@ -112,6 +119,8 @@ public record BackupStatus(
                 Optional.empty(),
                 Optional.empty(),
                 DrillStatus.NONE,
+                List.of(),
+                Optional.empty(),
                 StoredLayers.NONE);
     }
 
@@ -126,7 +135,7 @@ public record BackupStatus(
             Instant now,
             VolumeStatus.Reader volumes,
             Optional<Duration> drillMaxAge) {
-        return of(repository, cluster, now, volumes, drillMaxAge, Optional.empty());
+        return of(repository, cluster, now, volumes, drillMaxAge, Optional.empty(), _ -> List.of());
     }
 
     static BackupStatus of(
@@ -135,7 +144,8 @@ public record BackupStatus(
             Instant now,
             VolumeStatus.Reader volumes,
             Optional<Duration> drillMaxAge,
-            Optional<ReportedRun> run) {
+            Optional<ReportedRun> run,
+            Function<Map<Id, Snapshot>, List<Hold>> holds) {
         Set<Id> damaged = ConcurrentHashMap.newKeySet();
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, why) -> damaged.add(id));
         // A bucket whose content was deleted or moved lists as empty too, but every repository has a key.
@@ -196,12 +206,16 @@ public record BackupStatus(
                 recorderUnknown,
                 volumes.of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
                 DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, drillMaxAge),
+                holds.apply(snapshots),
+                OpenDamage.of(repository, cluster, snapshots.keySet()),
                 StoredLayers.of(
                         repository,
                         backups.stream()
                                 .filter(backup -> !failed.contains(backup))
                                 .toList(),
                         isRecorderExpected,
-                        run));
+                        run,
+                        evidence.last(Kind.COPY, cluster),
+                        evidence.lastGood(Kind.COPY, cluster)));
     }
 }

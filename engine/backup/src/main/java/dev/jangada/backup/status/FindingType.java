@@ -115,7 +115,19 @@ public enum FindingType {
     LAST_MADE_MISSING(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "last-backup").of(Layer.OBJECTS)),
 
+    // Holds that need attention
+    OBJECTS_HELD(degraded(BACKUPS).incident().notifies(Topic.HOLDS, "holds").of(Layer.OBJECTS)),
+    ETCD_HELD(degraded(BACKUPS).notifies(Topic.HOLDS, "holds").of(Layer.ETCD)),
+    HOST_FILES_HELD(degraded(BACKUPS).notifies(Topic.HOLDS, "holds").of(Layer.HOST_FILES)),
+    VOLUME_HELD(degraded(BACKUPS).incident().notifies(Topic.HOLDS, "holds").of(Layer.VOLUMES)),
+    CLOCK_HELD(degraded(BACKUPS).notifies(Topic.BACKUPS, "clock")),
+
+    // The second copy. A note, because copies are no setting that could be switched off.
+    COPY_FAILED(note(BACKUPS).notifies(Topic.COPY, "copy").of(Layer.SECOND_COPY)),
+
     // Verification
+    DAMAGE_FOUND(
+            degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "repository").of(Layer.VERIFICATION)),
     SNAPSHOTS_DAMAGED(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "snapshots").of(Layer.VERIFICATION)),
     VERIFICATION_FAILED(

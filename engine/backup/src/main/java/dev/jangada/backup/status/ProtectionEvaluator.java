@@ -74,7 +74,14 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
                         order.verifiedMaxAge().isPresent(),
                         read.orElseThrow().verified().map(Backup::time));
             case DRILL -> drill(read.orElseThrow());
-            case SECOND_COPY -> row(layer, false, Optional.empty());
+            case SECOND_COPY ->
+                row(
+                        layer,
+                        read.orElseThrow().layers().copy().isPresent(),
+                        read.orElseThrow()
+                                .layers()
+                                .goodCopy()
+                                .map(copy -> copy.about().time()));
             case NOTIFICATIONS ->
                 row(
                         layer,

@@ -149,7 +149,8 @@ final class StatusCheck {
                             now,
                             reader.volumes(),
                             reader.drillMaxAge(),
-                            reader.reportedRun(open))));
+                            reader.reportedRun(open),
+                            snapshots -> reader.holds(open, snapshots))));
                     isOver.join();
                 });
             } catch (Problem unreadable) {

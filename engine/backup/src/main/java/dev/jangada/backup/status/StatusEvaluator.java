@@ -1,6 +1,7 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.Step;
@@ -224,6 +225,15 @@ final class StatusEvaluator {
         }
         damaged(backups);
         clocks(backups);
+        // If the check of the volumes has found it, that has a finding already.
+        backups.openDamage()
+                .filter(_ -> backups.volumes().filter(VolumeStatus::isDamaged).isEmpty())
+                .ifPresent(damage -> add(FindingType.DAMAGE_FOUND, damage));
+        backups.holds().stream().filter(Hold::needsAttention).forEach(this::hold);
+        backups.layers()
+                .copy()
+                .filter(copy -> !copy.good())
+                .ifPresent(copy -> add(FindingType.COPY_FAILED, seconds(copy.begun()), next("evidence")));
         backups.recorder().ifPresent(recorder -> findings.addAll(RecorderFindings.of(recorder, now, order.next())));
         backups.volumes()
                 .ifPresent(volumes -> findings.addAll(
@@ -269,6 +279,20 @@ final class StatusEvaluator {
                                         FindingType.NEVER_VERIFIED,
                                         order.cluster(),
                                         next("verify", "latest"))));
+    }
+
+    /** Another cluster has a finding of its own. */
+    private void hold(Hold hold) {
+        if (hold.subject().equals(Hold.CLUSTER)) {
+            return;
+        }
+        FindingType type = switch (hold.subject()) {
+            case Hold.OBJECTS -> FindingType.OBJECTS_HELD;
+            case Hold.ETCD -> FindingType.ETCD_HELD;
+            case Hold.CLOCK -> FindingType.CLOCK_HELD;
+            default -> hold.isVolume() ? FindingType.VOLUME_HELD : FindingType.HOST_FILES_HELD;
+        };
+        add(type, hold.describe(next("create", "--accept", hold.subject())));
     }
 
     /** Reports wrong clocks, because they hide missing backups. */

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.hosts.ConnectedHost;
@@ -9,6 +10,8 @@ import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -140,6 +143,11 @@ public record StatusRequest(
         /** The maximum age of the newest drill that passed; empty if no drills are scheduled. */
         default Optional<Duration> drillMaxAge() {
             return Optional.empty();
+        }
+
+        /** Lists the open holds, which include those of volumes. */
+        default List<Hold> holds(Repository repository, Map<Id, Snapshot> snapshots) {
+            return List.of();
         }
 
         /** Reads what the last scheduled run has reported. */

@@ -1,6 +1,7 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.problem.Problem;
@@ -17,6 +18,8 @@ import java.util.Optional;
  * @param withHosts the newest such backup with host files
  * @param isRecorderExpected whether continuous backup is switched on
  * @param run the last scheduled run that has reported
+ * @param copy the last copy to a second repository
+ * @param goodCopy the last one that succeeded
  */
 public record StoredLayers(
         Optional<Backup> regular,
@@ -24,13 +27,27 @@ public record StoredLayers(
         Optional<Backup> withEtcd,
         Optional<Backup> withHosts,
         boolean isRecorderExpected,
-        Optional<ReportedRun> run) {
+        Optional<ReportedRun> run,
+        Optional<EvidenceEntry> copy,
+        Optional<EvidenceEntry> goodCopy) {
     static final StoredLayers NONE = new StoredLayers(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /** @param intact the backups that are not known to be damaged, oldest first */
     static StoredLayers of(
-            Repository repository, List<Backup> intact, boolean isRecorderExpected, Optional<ReportedRun> run) {
+            Repository repository,
+            List<Backup> intact,
+            boolean isRecorderExpected,
+            Optional<ReportedRun> run,
+            Optional<EvidenceEntry> copy,
+            Optional<EvidenceEntry> goodCopy) {
         List<Backup> newestFirst = intact.reversed().stream()
                 .filter(backup -> backup.holds() != Backup.Holds.PART)
                 .toList();
@@ -43,7 +60,9 @@ public record StoredLayers(
                 newestFirst.stream().filter(Backup::withEtcd).findFirst(),
                 newestFirst.stream().filter(Backup::withHosts).findFirst(),
                 isRecorderExpected,
-                run);
+                run,
+                copy,
+                goodCopy);
     }
 
     private static Optional<BackupManifest> manifest(Repository repository, Backup backup) {

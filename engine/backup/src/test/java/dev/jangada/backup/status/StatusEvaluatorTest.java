@@ -302,12 +302,14 @@ class StatusEvaluatorTest {
                 .extracting(
                         finding -> finding.severity() + " " + finding.sentence().getMessage())
                 .containsExactly(
-                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
+                        "DEGRADED The last scheduled run (" + printed("2026-11-28T02:00:00Z")
                                 + ") had errors: No room.",
                         "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
                                 + ") had a warning: No API.");
         file.write(run(NOW.minus(Duration.ofHours(30))));
-        assertThat(codes(runs(directory))).as("what is too old").isEmpty();
+        assertThat(codes(runs(directory)))
+                .as("a warning expires, a failure does not")
+                .containsExactly("DEGRADED run-not-well", "NOTE runs-stopped");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.jangada.operations.notify;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.BackupStatus;
@@ -112,6 +113,21 @@ record StatusChecks(ClusterStatus status, Locale locale) {
         }
         if (first == FindingType.VOLUMES_FAILED) {
             return "create-failed";
+        }
+        if (first == FindingType.COPY_FAILED) {
+            // Each failed copy is notified.
+            return "copy: "
+                    + status.backups()
+                            .flatMap(backups -> backups.layers().copy())
+                            .orElseThrow()
+                            .id();
+        }
+        if (isAbout(first, Topic.HOLDS)) {
+            return "holds: "
+                    + status.backups().orElseThrow().holds().stream()
+                            .filter(Hold::needsAttention)
+                            .map(hold -> hold.subject() + " " + hold.reason().code())
+                            .toList();
         }
         if (first == FindingType.VOLUME_GAPS) {
             // With the names in the code, a further volume that fails is notified too.

@@ -1,5 +1,6 @@
 package dev.jangada.operations.schedule;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The whole run that a timer starts: the backup with its verification, forget and prune; then the volumes and the drill, if
@@ -90,10 +92,15 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
             parts = Collections.unmodifiableMap(new TreeMap<>(parts));
         }
 
-        /** The exit code of {@code schedule run}. */
+        /** The exit code of {@code schedule run}. A hold that needs attention counts even if its volume was not due. */
         public ExitCode exitCode() {
-            return Nightly.exitCode(
-                    parts.values().stream().map(RunStatus::exitCode).toList());
+            boolean isHeld = status.flatMap(ClusterStatus::backups)
+                    .filter(backups -> backups.holds().stream().anyMatch(Hold::needsAttention))
+                    .isPresent();
+            return Nightly.exitCode(Stream.concat(
+                            parts.values().stream().map(RunStatus::exitCode),
+                            Stream.of(isHeld ? ExitCode.INCOMPLETE : ExitCode.DONE))
+                    .toList());
         }
     }
 

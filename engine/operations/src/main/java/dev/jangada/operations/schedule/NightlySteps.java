@@ -6,6 +6,7 @@ import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.backup.schedule.ScheduledRun.Done;
@@ -21,6 +22,7 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.operations.record.SwitchRecorder;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -199,7 +202,7 @@ final class NightlySteps implements AutoCloseable {
             BackupManifest manifest = created.manifest();
 
             Optional<Problem> incomplete = manifest.complete()
-                    ? Shortfall.among(manifest.warnings())
+                    ? held(cluster, repository(), name, hold -> !hold.isVolume())
                     : Optional.of(new Problem(
                             ExitCode.INCOMPLETE,
                             NightlyMessage.INCOMPLETE_BACKUP,
@@ -308,6 +311,18 @@ final class NightlySteps implements AutoCloseable {
         if (repository != null) {
             repository.close();
         }
+    }
+
+    /** Why a step is partial although it has stored all that it could read: the first of some holds that needs attention. */
+    static Optional<Problem> held(Cluster cluster, Repository repository, String name, Predicate<Hold> isOfStep) {
+        return Holds.list(repository, name).stream()
+                .filter(Hold::needsAttention)
+                .filter(isOfStep)
+                .findFirst()
+                .map(hold -> new Problem(
+                        null,
+                        ExitCode.INCOMPLETE,
+                        Holds.describe(hold, cluster.withAbsoluteHints().hints())));
     }
 
     /**

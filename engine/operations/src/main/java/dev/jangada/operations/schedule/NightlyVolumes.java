@@ -2,6 +2,7 @@ package dev.jangada.operations.schedule;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.RunLock;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
@@ -151,7 +152,8 @@ final class NightlyVolumes implements AutoCloseable {
                                 ExitCode.INCOMPLETE,
                                 NightlyMessage.INCOMPLETE_VOLUMES,
                                 run.gaps().size(),
-                                first.name().toString())),
+                                first.name().toString()))
+                        .or(() -> NightlySteps.held(cluster, repository(), name, Hold::isVolume)),
                 warnings);
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.operations.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.ControlPlaneStatus;
@@ -30,12 +31,15 @@ import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.settings.ScheduleSettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
@@ -47,6 +51,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -317,6 +322,11 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
             @Override
             public Optional<ReportedRun> reportedRun(Repository repository) {
                 return CollectStatus.reportedRun(repository, name);
+            }
+
+            @Override
+            public List<Hold> holds(Repository repository, Map<Id, Snapshot> snapshots) {
+                return Holds.list(repository, snapshots, name);
             }
 
             // One drill may be missed, or spent on an older backup that fails.

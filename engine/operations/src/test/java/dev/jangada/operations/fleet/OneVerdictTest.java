@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.RecorderSwitch;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.Protection.Count;
@@ -243,6 +249,43 @@ class OneVerdictTest {
         assertThat(volumes.count()).contains(new Count(2, 3));
         assertThat(volumes.loss(now)).hasToString("59 min of changes, and 1 PVC");
         assertThat(row().protection().row(Layer.VOLUMES)).isEqualTo(volumes);
+    }
+
+    @Test
+    void aHoldFailsItsLayerAndAFurtherOneIsNotifiedToo() {
+        var _ = nights.backUp(0);
+        Backup good = nights.backUp(1);
+        now = StoredNights.night(2);
+        var host = new Hold(Hold.host("node1"), HoldReason.UNREAD, now, Optional.empty());
+        var objects = new Hold(Hold.OBJECTS, HoldReason.SHRUNK, now, Optional.of(Hold.Copy.at(good.time(), 5000)));
+
+        var _ = nights.backUp(2, host.tag(), NumberTag.SEQUENCE.of(1));
+        assertThat(status().protection().layers(State.FAILING)).containsExactly(Layer.HOST_FILES);
+        assertThat(notified(status())).containsExactly("holds problem");
+        assertThat(notified(status())).isEmpty();
+
+        now = StoredNights.night(3);
+        var _ = nights.backUp(3, host.tag(), objects.tag(), NumberTag.SEQUENCE.of(2));
+        assertThat(notified(status())).containsExactly("holds problem");
+        assertThat(webhook.requests().getLast().json().path("text").asText())
+                .contains(good.sourceName(), "kB", "--accept objects");
+    }
+
+    @Test
+    void eachFailedCopyIsNotifiedAndChangesNoExitCode() {
+        Backup backup = nights.backUp(0);
+        for (Evidence.Verdict verdict :
+                List.of(Evidence.Verdict.FAILED, Evidence.Verdict.INCOMPLETE, Evidence.Verdict.OK)) {
+            now = now.plusSeconds(60);
+            var _ = new EvidenceStore(nights.repository())
+                    .add(Evidence.of(
+                            Evidence.Kind.COPY, backup, now, Duration.ZERO, verdict, "test", Map.of(), List.of()));
+            boolean isGood = verdict == Evidence.Verdict.OK;
+            assertThat(status().protection().row(Layer.SECOND_COPY).state())
+                    .isEqualTo(isGood ? State.ON : State.FAILING);
+            assertThat(status().verdict().exitCode()).isEqualTo(ExitCode.DONE);
+            assertThat(notified(status())).containsExactly(isGood ? "copy ok" : "copy problem");
+        }
     }
 
     @Test
