@@ -98,7 +98,8 @@ enum BackupCommandMessage implements Message {
     HEAD_DRILL,
     CREATED_WITHOUT_VOLUMES,
     IS_PARTIAL,
-    EXPORTED_TAR_NO_VOLUMES;
+    EXPORTED_TAR_NO_VOLUMES,
+    PLAN_HOLD;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

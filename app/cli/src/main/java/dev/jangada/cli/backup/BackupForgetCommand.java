@@ -18,6 +18,8 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.holds.Holds;
+import dev.jangada.operations.source.CommandHints;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -85,7 +87,7 @@ final class BackupForgetCommand implements Callable<Integer> {
                     repository,
                     request.withAllClusters(allClusters).withForce(force));
             if (output.isJson()) {
-                json(forget.backups(), forget.volumes());
+                json(forget);
             } else {
                 text(forget);
             }
@@ -159,11 +161,20 @@ final class BackupForgetCommand implements Callable<Integer> {
         }
         plan.changes().forEach(log -> log.describe().forEach(line -> terminal.paragraph(terminal.text(line))));
         volumes(forget);
+        holds(forget);
         if (forget.isEmpty()) {
             terminal.say(BackupCommandMessage.NOTHING_TO_FORGET);
         } else if (dryRun) {
             terminal.say(BackupCommandMessage.FORGET_DRY_RUN);
         }
+    }
+
+    private void holds(ForgetBackups forget) {
+        Terminal terminal = jangada.terminal();
+        CommandHints hints = use.cluster(jangada).hints();
+        forget.holds()
+                .forEach((cluster, holds) -> holds.forEach(hold -> terminal.paragraph(terminal.text(
+                        BackupCommandMessage.PLAN_HOLD, Terminal.printable(cluster), Holds.describe(hold, hints)))));
     }
 
     /** One line for each volume. */
@@ -194,7 +205,9 @@ final class BackupForgetCommand implements Callable<Integer> {
         return kept.reasons().stream().map(reason -> reason.in(locale)).collect(Collectors.joining("; "));
     }
 
-    private void json(RetentionPlan plan, VolumeRemoval volumes) throws IOException {
+    private void json(ForgetBackups forget) throws IOException {
+        RetentionPlan plan = forget.backups();
+        VolumeRemoval volumes = forget.volumes();
         ObjectNode json = BackupJson.document().put("dryRun", dryRun);
         var kept = json.putArray("kept");
         for (RetentionPlan.Kept each : plan.kept()) {
@@ -216,6 +229,21 @@ final class BackupForgetCommand implements Callable<Integer> {
                             .put("revision", cut.revision())
                             .put("time", cut.time().toString()));
         }
+        var holds = json.putArray("holds");
+        forget.holds()
+                .forEach((cluster, held) -> held.forEach(hold -> {
+                    ObjectNode entry = holds.addObject()
+                            .put("cluster", cluster)
+                            .put("subject", hold.subject())
+                            .put("reason", hold.reason().code())
+                            .put("needsAttention", hold.needsAttention())
+                            .put("since", hold.since().toString())
+                            .put("bytes", hold.bytes());
+                    hold.until().ifPresent(until -> entry.put("until", until.toString()));
+                    hold.copy()
+                            .ifPresent(copy -> entry.put("source", copy.source())
+                                    .put("time", copy.time().toString()));
+                }));
         JsonOutput.print(jangada.terminal(), json);
     }
 }

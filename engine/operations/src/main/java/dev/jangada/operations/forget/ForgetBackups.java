@@ -6,6 +6,7 @@ import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.Cluster;
@@ -14,6 +15,7 @@ import dev.jangada.operations.catalog.DataKind;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -266,6 +269,18 @@ public final class ForgetBackups {
     /** The plan for volume backups and the records of their runs. */
     public VolumeRemoval volumes() {
         return volumes;
+    }
+
+    /** The holds that keep older copies than the policy would, by the name of their cluster. Empty for a removal by ID. */
+    public Map<String, List<Hold>> holds() {
+        var holds = new TreeMap<String, List<Hold>>();
+        if (request.ids().isEmpty()) {
+            catalog.backups(whose).stream()
+                    .map(Backup::cluster)
+                    .distinct()
+                    .forEach(name -> holds.put(name, Holds.list(repository, catalog.snapshots(), name)));
+        }
+        return holds;
     }
 
     /** The volume backups that stay although they, or their backups, were named. */

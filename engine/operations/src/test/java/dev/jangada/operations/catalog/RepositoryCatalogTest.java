@@ -6,7 +6,11 @@ import static dev.jangada.operations.catalog.StoredNights.night;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.AsOf;
 import java.nio.file.Path;
@@ -68,6 +72,27 @@ class RepositoryCatalogTest {
                 .isEqualTo(new MissingVolumes(1, List.of("shop/wiki"), List.of(own.id(), without.id(), partial.id())));
         var _ = stored.repository().forget(List.of(own.id()));
         assertThat(stored.missing().backups()).containsExactly(without.id(), partial.id());
+    }
+
+    @Test
+    void whatAnEarlierVersionHasForgottenIsNoLoss() {
+        Backup forgotten = stored.backUpWith(0, "db", "wiki");
+        stored.backUp(1);
+        Id record = stored.catalog().runs(Optional.empty()).getFirst().id();
+        Snapshot run = stored.repository().snapshots().load(record);
+        List<String> oldTags = run.tags().stream()
+                .filter(tag -> NumberTag.sequence(List.of(tag)) == 0)
+                .toList();
+        try (SnapshotWriter writer = stored.repository().write(Optional.empty())) {
+            writer.finish(_ -> new Snapshot(
+                    run.time(), run.tree(), Optional.empty(), run.paths(), CLUSTER, "", oldTags, run.program()));
+        }
+        var _ = stored.repository().forget(List.of(record, forgotten.id()));
+
+        stored.lose("db@0");
+        assertThat(stored.missing().isEmpty()).isTrue();
+        stored.lose("wiki@0");
+        assertThat(stored.missing().count()).isEqualTo(2);
     }
 
     @Test

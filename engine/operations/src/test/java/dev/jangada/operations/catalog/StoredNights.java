@@ -155,7 +155,7 @@ public final class StoredNights implements AutoCloseable {
         }
     }
 
-    /** Stores a backup and a run of volume backups, which takes a minute for each PVC. A name that begins with {@code !} fails. */
+    /** Stores a backup and a run of volume backups, which takes a minute for each PVC. A name that begins with {@code !} fails, and one with {@code -} is almost empty. */
     public Backup backUpWith(int night, String... pvcs) {
         Backup backup = backUp(night);
         var store = new VolumeStore(repository);
@@ -164,13 +164,14 @@ public final class StoredNights implements AutoCloseable {
         var gaps = new ArrayList<VolumeRun.Missing>();
         Instant started = backup.time().plusSeconds(60);
         Instant time = started;
-        for (String pvc : pvcs) {
+        for (String marked : pvcs) {
+            String pvc = marked.replaceFirst("^-", "");
             if (pvc.startsWith("!")) {
                 gaps.add(new VolumeRun.Missing(
                         new VolumeName("shop", pvc.substring(1)), new Remark("failed", "It failed.", "Falhou.")));
                 continue;
             }
-            var content = new byte[1000];
+            var content = new byte[marked.startsWith("-") ? 1 : 1000];
             new Random(Objects.hash(night, pvc)).nextBytes(content);
             NodeAttributes attributes = NodeAttributes.of(0755, time);
             try (VolumeWriter writer = store.write(origin, Optional.empty())) {

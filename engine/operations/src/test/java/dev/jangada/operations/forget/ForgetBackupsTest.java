@@ -4,8 +4,11 @@ import static dev.jangada.operations.catalog.StoredNights.names;
 import static dev.jangada.operations.catalog.StoredNights.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -206,6 +209,19 @@ class ForgetBackupsTest {
 
         assertThat(stored.volumes()).doesNotContain("db@-2").contains("db@3");
         assertThat(stored.missing().isEmpty()).isTrue();
+    }
+
+    @Test
+    void holdsAreListedWithTheirSize() {
+        stored.backUpWith(0, "db");
+        stored.backUpWith(1, "-db");
+        stored.backUpWith(2, "-db");
+
+        assertThat(plan(Request.byPolicy(KEEP_ONE)).holds().get(StoredNights.CLUSTER))
+                .extracting(Hold::subject, Hold::reason, Hold::bytes)
+                .containsExactly(tuple("shop/db", HoldReason.SHRUNK, 1000L));
+        forget(Request.byPolicy(KEEP_ONE));
+        assertThat(stored.volumes()).contains("db@0", "db@2");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -201,8 +202,9 @@ public final class VolumeHistory {
      * @param last equal to {@code first}, or the end of a period in which any moment can be restored
      */
     public List<Loss> losses(AsOf first, AsOf last) {
-        List<VolumeRuns.Entry> suspect =
-                runsWithLoss().stream().filter(run -> hasBegun(run, last)).toList();
+        List<VolumeRuns.Entry> suspect = runsWithLoss().stream()
+                .filter(run -> hasBegun(run, last) && (isOwn(run, first) || provesLoss(run)))
+                .toList();
         if (suspect.isEmpty()) {
             return List.of();
         }
@@ -243,6 +245,15 @@ public final class VolumeHistory {
         }
         losses.addAll(earlier.values());
         return losses;
+    }
+
+    /**
+     * Whether a record proves a loss for other backups than its own. The versions that wrote no sequence numbers removed some of the data that
+     * such backups restore, and removed the record with the last of it.
+     */
+    private boolean provesLoss(VolumeRuns.Entry run) {
+        return NumberTag.sequence(run.tags()) > 0
+                || !byBackup.containsKey(run.origin().backup());
     }
 
     /** The runs that have stored more than exists. After a backup is removed, that is also how retention leaves its run. */
