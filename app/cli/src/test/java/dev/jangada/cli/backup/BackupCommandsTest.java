@@ -303,6 +303,36 @@ final class BackupCommandsTest {
     }
 
     @Test
+    void aConfiguredPartThatIsMissingEndsWithThreeUnlessItIsLeftOut() throws IOException {
+        String config = Files.writeString(folder.resolve("jangada.yaml"), """
+                cluster:
+                  name: praia
+                  inventory: missing.ini
+                volumes:
+                  hooks: never
+                """).toString();
+
+        CliResult partial = jangada("backup", "create", "--config", config, "--no-etcd", "-o", "json");
+        assertThat(partial.code()).as(partial.err()).isEqualTo(3);
+        assertThat(json(partial.out()).path("complete").asBoolean())
+                .as("failed volumes do not fail the backup")
+                .isTrue();
+        assertThat(json(partial.out()).at("/volumes/complete").asBoolean(true)).isFalse();
+
+        CliResult noHosts = jangada("backup", "create", "--config", config, "--no-etcd", "--no-volumes");
+        assertThat(noHosts.code()).isEqualTo(3);
+        assertThat(noHosts.err()).contains("The host files are not in the backup", "no volume data of its own");
+
+        JsonNode leftOut = json(must("backup", "create", "--config", config, "--no-etcd", "--no-hosts", "-o", "json"));
+        assertThat(leftOut.path("whole").asBoolean()).isTrue();
+        assertThat(leftOut.path("volumesOmitted").asBoolean()).isTrue();
+
+        CliResult unknown = jangada("backup", "create", "--config", config, "--no-etcd", "--accept", "shop/db");
+        assertThat(unknown.code()).isEqualTo(2);
+        assertThat(unknown.err()).contains("shop/db", "These are held: hosts");
+    }
+
+    @Test
     void mistakesAreOneSentenceEach() {
         assertThat(jangada("backup", "forget").err())
                 .contains("Specify the backups to remove")

@@ -174,7 +174,8 @@ public final class StoredNights implements AutoCloseable {
             var content = new byte[marked.startsWith("-") ? 1 : 1000];
             new Random(Objects.hash(night, pvc)).nextBytes(content);
             NodeAttributes attributes = NodeAttributes.of(0755, time);
-            try (VolumeWriter writer = store.write(origin, Optional.empty())) {
+            try (VolumeWriter writer =
+                    store.write(origin, store.catalog(Optional.of(CLUSTER)).previous(new VolumeName("shop", pvc)))) {
                 try (DirectoryWriter data = writer.root().directory(VolumeContent.DATA, attributes)) {
                     data.file("file", attributes, content);
                 }
