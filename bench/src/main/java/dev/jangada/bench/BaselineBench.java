@@ -33,11 +33,16 @@ final class BaselineBench {
     }
 
     static void run(int objects, Path jangada, Path scratch) throws IOException {
+        new BaselineBench(jangada, launcher(), Files.createTempDirectory(scratch, "baseline-")).run(objects);
+    }
+
+    /** The launcher of the other build. */
+    static Path launcher() {
         String baseline = System.getenv("JANGADA_BASELINE");
         if (baseline == null) {
             throw new IllegalArgumentException("set JANGADA_BASELINE to the launcher of another build");
         }
-        new BaselineBench(jangada, Path.of(baseline), Files.createTempDirectory(scratch, "baseline-")).run(objects);
+        return Path.of(baseline);
     }
 
     private void run(int objects) throws IOException {

@@ -94,6 +94,8 @@ public final class Bench {
             case "recover" -> RecoveryBench.run(or(sizes, 100), jangada, scratch);
             case "replay" -> ReplayBench.run(or(sizes, 100_000, 1_000_000), jangada, scratch);
             case "repository" -> RepositoryBench.run(or(sizes, 300), scratch);
+            case "nights" ->
+                NightsBench.run(or(sizes, 400).getFirst(), sizes.size() > 1 ? sizes.get(1) : 200, jangada, scratch);
             case "plan" -> RestoreBench.runPlans(or(sizes, 15_000), jangada, scratch);
             case "restore" -> RestoreBench.run(or(sizes, 1_000, 15_000, 100_000), jangada, scratch);
             case "serve" -> ServeBench.run(or(sizes, 300_000), jangada, scratch);
@@ -108,7 +110,7 @@ public final class Bench {
             default ->
                 throw new IllegalArgumentException(
                         "no benchmark " + name + "; there are all, " + String.join(", ", ALL)
-                                + ", baseline, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
+                                + ", baseline, nights BACKUPS VOLUMES, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
         }
     }
 

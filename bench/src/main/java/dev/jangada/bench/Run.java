@@ -52,7 +52,8 @@ record Run(Duration took, long peakRss, long peakAnonymous, String output) {
                 var took = Duration.ofNanos(System.nanoTime() - began);
                 if (process.exitValue() != expected) {
                     throw new IllegalStateException("exit code " + process.exitValue() + " of "
-                            + String.join(" ", command) + ": " + Files.readString(err));
+                            + String.join(" ", command) + ": " + Files.readString(err)
+                            + new String(Files.readAllBytes(out), StandardCharsets.UTF_8));
                 }
                 // Not readString, which refuses what is no text: the value of a key may be anything.
                 return new Run(took, rss, anonymous, new String(Files.readAllBytes(out), StandardCharsets.UTF_8));
