@@ -182,7 +182,7 @@ public final class VerifyBackup implements AutoCloseable {
             volumes = new Volumes(
                     Volumes.State.READ,
                     read.bytesRead(),
-                    missing.or(read::damage),
+                    missing.or(() -> missingOfOthers(catalog)).or(read::damage),
                     affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
         } else if (isNeeded) {
             OpenDamage known = OpenDamage.read(repository);
@@ -199,6 +199,13 @@ public final class VerifyBackup implements AutoCloseable {
             StatusPublisher.refresh(cluster, repository, backup.cluster());
         }
         return new Result(verification, volumes, warnings);
+    }
+
+    private Optional<Problem> missingOfOthers(RepositoryCatalog catalog) {
+        return catalog.missing(catalog.backups(Optional.of(backup.cluster())).stream()
+                        .map(catalog::point)
+                        .toList())
+                .problem(repository.location());
     }
 
     private static List<VolumeBackup> affected(List<VolumeBackup> volumes, OpenDamage damage) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
@@ -28,8 +29,10 @@ import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Node;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
+import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
@@ -214,6 +217,43 @@ class DamageTest {
         assertThat(packs).noneMatch(Files::exists);
         assertThat(check(PackSelection.all()).isIntact()).isTrue();
         assertThat(stored.repository().recent().list()).isEmpty();
+    }
+
+    @Test
+    void unchangedFilesAndDirectoriesOfADamagedParentAreNotReused() throws IOException {
+        Backup parent = stored.backUp(0);
+        Node file = stored.repository()
+                .tree(parent.tree())
+                .find(BackupLayout.MANIFEST)
+                .orElseThrow();
+        Function<Repository, List<Boolean>> reused = repository -> {
+            try (SnapshotWriter writer = repository.write(Optional.of(parent.tree()))) {
+                return List.of(
+                        writer.hasTree(parent.tree()),
+                        writer.root().unchangedFile(file.name(), file.attributes(), file.size()));
+            }
+        };
+        assertThat(opened(reused)).containsExactly(true, true);
+        flip(pack(parent));
+        check(PackSelection.all());
+
+        assertThat(opened(reused)).containsExactly(false, false);
+    }
+
+    @Test
+    void theChangesOfANewRepositoryAreAddedToAnOldCopy() {
+        ChangeWriter earlier =
+                ChangeWriter.open(second.repository(), StoredNights.CLUSTER, root.resolveSibling("earlier"), 1 << 20);
+        earlier.begin("2", 50, StoredNights.night(-9));
+        earlier.confirm(StoredNights.night(-8));
+        earlier.flush();
+        stored.backUp(0);
+        stored.recordUpTo(1);
+
+        assertThat(copy(CopyBackups.Request.ALL).exitCode()).isEqualTo(ExitCode.DONE);
+
+        assertThat(ChangeLog.open(second.repository(), StoredNights.CLUSTER).timelines())
+                .hasSize(2);
     }
 
     @Test
