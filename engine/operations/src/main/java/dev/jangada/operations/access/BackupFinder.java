@@ -1,7 +1,12 @@
 package dev.jangada.operations.access;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
@@ -61,5 +66,36 @@ public record BackupFinder(UserSetup user, Optional<String> cluster) {
     public Backup find(Backups backups, String id, boolean allClusters) {
         Optional<String> whose = id.equals(Backups.LATEST) && !allClusters ? clusterIn(backups) : Optional.empty();
         return backups.find(id, whose, user.notices()::warn);
+    }
+
+    /**
+     * The backup with an ID, to read its data. If it is known to be damaged, this warns and names the newest one that is not.
+     *
+     * @throws Problem if there is no such backup
+     */
+    public Backup findToRead(Backups backups, String id) {
+        Backup backup = find(backups, id, false);
+        // The choice of "latest" has its own warnings.
+        if (!id.equals(Backups.LATEST) && OpenDamage.read(backups.repository()).has(LossKind.BACKUP, backup.id())) {
+            List<Backup> all = backups.list(Optional.of(backup.cluster()));
+            TrustedTime time = backups.time(all);
+            var evidence = new EvidenceIndex(
+                    new EvidenceStore(backups.repository()).list(Optional.of(backup.cluster())), time);
+            Optional<Backup> intact = Backup.latest(time.correctlyDated(all).stream()
+                    .filter(other -> !other.equals(backup) && !evidence.isDamaged(other))
+                    .toList());
+            user.notices()
+                    .warn(intact.map(other -> new Problem(
+                                    ExitCode.DONE,
+                                    AccessMessage.BACKUP_DAMAGED,
+                                    backup.id().brief(),
+                                    other.sourceName(),
+                                    other.time()))
+                            .orElseGet(() -> new Problem(
+                                    ExitCode.DONE,
+                                    AccessMessage.ALL_BACKUPS_DAMAGED,
+                                    backup.id().brief())));
+        }
+        return backup;
     }
 }

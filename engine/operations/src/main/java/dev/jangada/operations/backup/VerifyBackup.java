@@ -182,7 +182,7 @@ public final class VerifyBackup implements AutoCloseable {
             volumes = new Volumes(
                     Volumes.State.READ,
                     read.bytesRead(),
-                    missing.or(() -> missingOfOthers(catalog)).or(read::damage),
+                    missingInCluster(catalog).or(read::damage),
                     affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
         } else if (isNeeded) {
             OpenDamage known = OpenDamage.read(repository);
@@ -201,7 +201,7 @@ public final class VerifyBackup implements AutoCloseable {
         return new Result(verification, volumes, warnings);
     }
 
-    private Optional<Problem> missingOfOthers(RepositoryCatalog catalog) {
+    private Optional<Problem> missingInCluster(RepositoryCatalog catalog) {
         return catalog.missing(catalog.backups(Optional.of(backup.cluster())).stream()
                         .map(catalog::point)
                         .toList())

@@ -153,7 +153,7 @@ public record SnapshotSources(Cluster cluster) implements SourceFiles {
         }
         try (Repository opened = cluster.repository().open()) {
             var backups = new Backups(opened);
-            Backup backup = cluster.backups().find(backups, name.id(), false);
+            Backup backup = cluster.backups().findToRead(backups, name.id());
             var hosts = new LinkedHashMap<String, SavedFiles>();
             BackedUpFiles.hosts(opened, backup)
                     .forEach(host -> hosts.put(host, BackedUpFiles.of(opened, backup, host)));

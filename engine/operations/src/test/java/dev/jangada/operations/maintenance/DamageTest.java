@@ -3,6 +3,7 @@ package dev.jangada.operations.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.evidence.Evidence;
@@ -14,6 +15,8 @@ import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.operations.access.BackupFinder;
+import dev.jangada.operations.access.FakeUser;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.StoredNights;
@@ -353,6 +356,21 @@ class DamageTest {
         assertThat(warnings)
                 .singleElement()
                 .satisfies(warning -> assertThat(warning).hasMessageContaining(intact));
+    }
+
+    @Test
+    void readingADamagedBackupWarnsThatAnotherIsIntact() throws IOException {
+        Backup intact = stored.backUp(0);
+        Backup damaged = stored.backUp(1);
+        flip(pack(damaged));
+        check(PackSelection.all());
+        var user = new FakeUser();
+        BackupFinder finder = stored.cluster().withDialog(user, user).backups();
+
+        finder.findToRead(new Backups(stored.repository()), intact.id().brief());
+        assertThat(user.warnings()).isEmpty();
+        finder.findToRead(new Backups(stored.repository()), damaged.id().brief());
+        assertThat(user.warnings()).containsExactly("backup-damaged");
     }
 
     @Test
