@@ -5,6 +5,7 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
@@ -129,14 +130,10 @@ public final class CreateBackup implements AutoCloseable {
      *
      * @param volumes what happened to each volume; empty if none were to be read
      * @param areVolumesOmitted whether the settings enable volumes, and the request has left them out
+     * @param isWhole whether everything that was asked for is stored: all objects, and every configured host, etcd and volume
      */
-    public record Result(CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted) {
-        /** Whether everything that was asked for is stored: all objects, and every configured host, etcd and volume. */
-        public boolean isWhole() {
-            return created.backup().isWhole()
-                    && volumes.map(VolumeRun::isComplete).orElse(true);
-        }
-    }
+    public record Result(
+            CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted, boolean isWhole) {}
 
     private final Cluster cluster;
     private final Request request;
@@ -284,8 +281,18 @@ public final class CreateBackup implements AutoCloseable {
                             .warn(new Problem(null, ExitCode.DONE, Holds.describe(hold, cluster.hints()))));
             StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());
         }
+        boolean isWhole = hasRequestedParts(created.backup())
+                && volumes.map(VolumeRun::isComplete).orElse(true);
         return new Result(
-                created, volumes, !withVolumes && cluster.settings().volumes().enabled());
+                created, volumes, !withVolumes && cluster.settings().volumes().enabled(), isWhole);
+    }
+
+    /** A part that the request leaves out keeps the hold of an earlier backup, but this one has not failed to read it. */
+    private boolean hasRequestedParts(Backup backup) {
+        return backup.complete()
+                && Hold.among(backup.snapshot().tags()).stream()
+                        .filter(hold -> hold.reason() == HoldReason.UNREAD)
+                        .noneMatch(hold -> request.reads(hold.subject().equals(Hold.ETCD) ? Input.ETCD : Input.HOSTS));
     }
 
     /** Runs as {@link #run(Listener)} does, for a request that omits the volumes. */
