@@ -169,7 +169,7 @@ public final class BackupListing {
         return flaws;
     }
 
-    private OpenDamage damage() {
+    OpenDamage damage() {
         if (damage == null) {
             damage = OpenDamage.read(catalog.repository());
         }

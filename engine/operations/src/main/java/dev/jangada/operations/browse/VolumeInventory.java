@@ -51,7 +51,7 @@ public record VolumeInventory(
 
     /** From the worst to the best. */
     public enum State {
-        /** The newest run stored it, but that data no longer exists. */
+        /** Its newest backup is damaged, or no longer exists. */
         LOST,
         /** The newest attempt failed. */
         FAILED,
@@ -161,15 +161,11 @@ public record VolumeInventory(
         var volumes = new ArrayList<Volume>();
         for (VolumeName name : names) {
             boolean isGone = claims.filter(existing -> !existing.contains(name)).isPresent();
-            volumes.add(volume(
-                            name,
-                            Optional.ofNullable(attempts.get(name)),
-                            copies.getOrDefault(name, List.of()),
-                            isGone,
-                            oldest)
-                    .with(holds.stream()
-                            .filter(hold -> hold.subject().equals(name.toString()))
-                            .findFirst()));
+            Volume volume = volume(name, Optional.ofNullable(attempts.get(name)), copies.getOrDefault(name, List.of()), isGone, oldest);
+if (volume.newest().filter(copy -> listing.damage().has(LossKind.VOLUME_BACKUP, copy.data().id())).isPresent()) {
+volume = new Volume(name, State.LOST, volume.reason(), volume.copies(), Optional.empty());
+}
+volumes.add(volume.with(holds.stream().filter(hold -> hold.subject().equals(name.toString())).findFirst()));
         }
         volumes.sort(Comparator.comparing(Volume::state));
         Optional<Remark> failure = runs.reversed().stream()

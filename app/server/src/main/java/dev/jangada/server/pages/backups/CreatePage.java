@@ -141,7 +141,7 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
         }
         CreatedBackup created = job.result().get();
         String id = created.backup().id().brief();
-        boolean isComplete = created.backup().complete();
+        boolean isComplete = created.backup().isWhole();
         Optional<VolumeRun> volumes = job.volumes().flatMap(BackupJobs.Volumes::result);
         boolean lacksVolumes = job.volumes().isPresent()
                 && volumes.filter(VolumeRun::isComplete).isEmpty();

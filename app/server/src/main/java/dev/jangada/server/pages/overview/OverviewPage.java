@@ -1,5 +1,7 @@
 package dev.jangada.server.pages.overview;
 
+import dev.jangada.backup.protection.State;
+import dev.jangada.backup.protection.Layer;
 import static dev.jangada.server.frame.Forms.*;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.command;
@@ -118,9 +120,9 @@ public record OverviewPage(ClusterData data) implements PageHandler {
         ClusterStatus found = shown.apply(known.value().get());
         ClusterStatus status =
                 incident.map(deletion -> deletion.withoutRepeats(found)).orElse(found);
-        // The status does not know which backups lack volumes.
-        Predicate<Backup> isPartial =
-                backup -> list.filter(all -> all.isPartial(backup)).isPresent();
+        // Only the list knows which backups lack volumes, and it may still be read.
+boolean areVolumesFailing = status.protection().layers(State.FAILING).contains(Layer.VOLUMES);
+Predicate<Backup> isPartial = backup -> list.map(all -> all.isPartial(backup)).orElseGet(() -> !backup.isWhole() || areVolumesFailing);
         // Of a part, nothing can be said yet: what is missing may be what is wrong.
         boolean isWhole = known.isWhole();
         String command = data.commandLine("status");
