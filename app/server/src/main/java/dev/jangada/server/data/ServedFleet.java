@@ -39,4 +39,9 @@ public record ServedFleet(
     public String toString() {
         return "ServedFleet[" + fleet.directory() + "]";
     }
+
+    /** A command line that selects a cluster of the fleet. Opens nothing. */
+    public String command(FleetMember member, String... words) {
+        return clusters.apply(member).hints().absolute().command(words);
+    }
 }

@@ -15,7 +15,8 @@ public final class Sentences {
     private static final Pattern COMMAND =
             Pattern.compile("(.*: )((?:jangada|etcdctl|kubeadm|kubectl|systemctl) .+?)(\\.?)", Pattern.DOTALL);
 
-    private static final Pattern FIRST = Pattern.compile("(.+?[.!?]) (?=\\p{Lu})(.+)", Pattern.DOTALL);
+    /** The second sentence can also begin with the location of a repository. */
+    private static final Pattern FIRST = Pattern.compile("(.+?[.!?]) (?=\\p{Lu}|/|s3:)(.+)", Pattern.DOTALL);
 
     private Sentences() {}
 

@@ -36,6 +36,10 @@ class FleetInBrowserTest {
             tab.run("document.querySelector('#password').value = '" + SampleFleet.PASSWORD + "'");
             tab.click("Sign in");
             tab.await("4 of 7 clusters");
+            tab.awaitFinished();
+            tab.run("document.querySelector('details').open = true");
+            assertThat(tab.text()).contains("2 of 3 PVCs", "Second copy", "jangada volumes list");
+            Looks.at(tab, "fleet-protection", Looks.PHONE, true);
             Looks.inBothLanguages(tab, server.address() + "/?", "fleet");
             tab.open(server.address() + "/?lang=pt-BR");
             Looks.at(tab, "fleet-pt-BR", Looks.DESK, false);

@@ -73,7 +73,9 @@ class OverviewTest {
             assertThat(Files.readString(folder.resolve(".local/state/jangada/audit.log")))
                     .contains("backup-started");
             assertThat(headline(browser.get("/").body())).startsWith("Cluster up, newest backup not verified");
-assertThat(browser.get("/").body()).contains("What is protected", "Turn on the protections").doesNotContain(">Nothing.<", "backup drill");
+            assertThat(browser.get("/").body())
+                    .contains("What is protected", "Turn on the protections")
+                    .doesNotContain(">Nothing.<", "backup drill");
 
             cluster.kubectl("delete", "configmaps", "-n", "overview", "-l", "lost=soon", "--wait=false")
                     .orFail();
@@ -144,8 +146,8 @@ assertThat(browser.get("/").body()).contains("What is protected", "Turn on the p
 
             assertThat(headline(page)).matches("Backup \\w{8} was created, but volume data is missing");
             assertThat(page).contains("lost-volume/data: The PVC has lost its PV gone.");
-assertThat(overview(browser)).contains("newest backup partial");
-assertThat(browser.get("/volumes").body()).contains("lost-volume/data", "The PVC has lost its PV gone.");
+            assertThat(overview(browser)).contains("newest backup partial");
+            assertThat(browser.get("/volumes").body()).contains("lost-volume/data", "The PVC has lost its PV gone.");
         } finally {
             cluster.kubectl("delete", "namespace", "lost-volume", "--wait=false")
                     .orFail();

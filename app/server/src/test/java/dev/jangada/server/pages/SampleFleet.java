@@ -1,5 +1,8 @@
 package dev.jangada.server.pages;
 
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.State;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
@@ -8,6 +11,7 @@ import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.RecorderDocument;
+import dev.jangada.operations.fleet.ReportedVerdict;
 import dev.jangada.operations.fleet.StatusDocument;
 import dev.jangada.repository.Repository;
 import dev.jangada.server.data.ServedFleet;
@@ -106,8 +110,26 @@ final class SampleFleet {
                         Optional.of("v1.34.1"),
                         Optional.empty(),
                         Optional.of(run.plus(Duration.ofDays(200))),
-                        hasRecorder)
+                        hasRecorder,
+                        Optional.of(new ReportedVerdict(List.of(), protection(run, hasFailedDrill))),
+                        Optional.empty())
                 .json();
+    }
+
+    private static Protection protection(Instant run, boolean hasFailedDrill) {
+        Protection table = Protection.all(State.OFF);
+        for (Layer layer : List.of(
+                Layer.OBJECTS,
+                Layer.ETCD,
+                Layer.HOST_FILES,
+                Layer.VOLUMES,
+                Layer.SCHEDULE,
+                Layer.VERIFICATION,
+                Layer.DRILL)) {
+            table = table.with(layer, row -> row.with(State.ON).withLast(run));
+        }
+        return table.with(Layer.VOLUMES, row -> row.with(new Protection.Count(2, 3)))
+                .with(Layer.DRILL, row -> row.with(hasFailedDrill ? State.FAILING : State.ON));
     }
 
     /** Points all clusters at another port on loopback. */

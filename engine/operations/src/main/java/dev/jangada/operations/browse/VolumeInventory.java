@@ -2,6 +2,7 @@ package dev.jangada.operations.browse;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.verify.LossKind;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
@@ -161,11 +162,21 @@ public record VolumeInventory(
         var volumes = new ArrayList<Volume>();
         for (VolumeName name : names) {
             boolean isGone = claims.filter(existing -> !existing.contains(name)).isPresent();
-            Volume volume = volume(name, Optional.ofNullable(attempts.get(name)), copies.getOrDefault(name, List.of()), isGone, oldest);
-if (volume.newest().filter(copy -> listing.damage().has(LossKind.VOLUME_BACKUP, copy.data().id())).isPresent()) {
-volume = new Volume(name, State.LOST, volume.reason(), volume.copies(), Optional.empty());
-}
-volumes.add(volume.with(holds.stream().filter(hold -> hold.subject().equals(name.toString())).findFirst()));
+            Volume volume = volume(
+                    name,
+                    Optional.ofNullable(attempts.get(name)),
+                    copies.getOrDefault(name, List.of()),
+                    isGone,
+                    oldest);
+            if (volume.newest()
+                    .filter(copy -> listing.damage()
+                            .has(LossKind.VOLUME_BACKUP, copy.data().id()))
+                    .isPresent()) {
+                volume = new Volume(name, State.LOST, volume.reason(), volume.copies(), Optional.empty());
+            }
+            volumes.add(volume.with(holds.stream()
+                    .filter(hold -> hold.subject().equals(name.toString()))
+                    .findFirst()));
         }
         volumes.sort(Comparator.comparing(Volume::state));
         Optional<Remark> failure = runs.reversed().stream()

@@ -97,7 +97,7 @@ public final class FleetPage {
         return Html.all(
                 head(headline(total), checked()),
                 when(total > 1, filters(total)),
-                clusters(),
+                clusters(served),
                 when(
                         unauthenticated > 0,
                         Note.PLAIN.paragraph(text(FleetPageMessage.NOT_AUTHENTICATED, unauthenticated))),
@@ -161,7 +161,7 @@ public final class FleetPage {
     }
 
     /** Clusters that are still being read come last, so that they can be entered already. */
-    private Html clusters() {
+    private Html clusters(ServedFleet served) {
         List<MemberStatus> known = overview.clusters().stream()
                 .filter(row -> hasName(row.name())
                         && (state.isEmpty() || row.health().code().equals(state)))
@@ -179,7 +179,7 @@ public final class FleetPage {
         int page = Math.clamp(asked.matches("\\d{1,9}") ? Long.parseLong(asked) : 1, 1, pages);
         int from = (page - 1) * ROWS_PER_PAGE;
         int to = Math.min(count, from + ROWS_PER_PAGE);
-        var table = new FleetTable(format);
+        var table = new FleetTable(format, served);
         return tag(
                 "section.sheet",
                 attr("aria-label", format.text(FleetPageMessage.TITLE)),

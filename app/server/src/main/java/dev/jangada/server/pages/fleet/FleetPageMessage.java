@@ -22,8 +22,6 @@ enum FleetPageMessage implements Message {
     HEAD_CLUSTER,
     HEAD_STATE,
     HEAD_BACKUP,
-    HEAD_DRILL,
-    HEAD_RECORDER,
     HEAD_CERTIFICATE,
     HEAD_VERSIONS,
     STATE_DOWN,
@@ -33,6 +31,6 @@ enum FleetPageMessage implements Message {
     STATE_PENDING,
     NEVER,
     NOT_KNOWN,
-    NO_RECORDER,
-    DRILL_FAILED
+    HEAD_PROTECTION,
+    SHOW_PROTECTION
 }

@@ -1,5 +1,6 @@
 package dev.jangada.server.pages.fleet;
 
+import static dev.jangada.server.frame.PageParts.details;
 import static dev.jangada.server.frame.Tables.column;
 import static dev.jangada.server.frame.Tables.columns;
 import static dev.jangada.server.frame.Tables.rowHead;
@@ -13,26 +14,28 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
+import dev.jangada.backup.protection.State;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.StatusDocument;
+import dev.jangada.server.data.ServedFleet;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
+import dev.jangada.server.frame.ProtectionTable;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rows of the fleet overview. The findings of a cluster follow in a row of their own. */
-record FleetTable(LocaleFormat format) {
+record FleetTable(LocaleFormat format, ServedFleet served) {
 
     /** The columns after the name. */
-    private static final String FACT_COLUMNS = "6";
-
-    /** Longer lags are shown in one unit. */
-    private static final Duration MAX_EXACT_LAG = Duration.ofMinutes(2);
+    private static final String FACT_COLUMNS = "5";
 
     /** An unreadable status has its own shape, but is red too: the cluster may have had no backup for weeks. */
     static Mark mark(Health health) {
@@ -62,8 +65,7 @@ record FleetTable(LocaleFormat format) {
                         FleetPageMessage.HEAD_CLUSTER,
                         FleetPageMessage.HEAD_STATE,
                         FleetPageMessage.HEAD_BACKUP,
-                        column(".wide", FleetPageMessage.HEAD_DRILL),
-                        column(".wide", FleetPageMessage.HEAD_RECORDER),
+                        column(".wide", FleetPageMessage.HEAD_PROTECTION),
                         column(".wide", FleetPageMessage.HEAD_CERTIFICATE),
                         column(".wide", FleetPageMessage.HEAD_VERSIONS)),
                 rows);
@@ -73,19 +75,15 @@ record FleetTable(LocaleFormat format) {
         boolean isListed = cluster.document().flatMap(StatusDocument::backups).isPresent();
         Html none = quiet(isListed ? FleetPageMessage.NEVER : FleetPageMessage.NOT_KNOWN);
         Html unknown = quiet(FleetPageMessage.NOT_KNOWN);
-        boolean hasNoRecorder =
-                cluster.document().filter(known -> !known.hasRecorder()).isPresent();
+        Protection protection = cluster.protection();
+        boolean isReported =
+                protection.layers(State.UNKNOWN).size() < protection.rows().size();
         return Html.all(
                 tr(
                         name(cluster.name()),
                         td(state(cluster.health())),
                         td(cluster.lastGoodBackup().map(format::time).orElse(none)),
-                        tag("td.wide", drill(cluster).orElse(none)),
-                        tag(
-                                "td.wide",
-                                cluster.recorderLag()
-                                        .map(this::lag)
-                                        .orElse(hasNoRecorder ? quiet(FleetPageMessage.NO_RECORDER) : unknown)),
+                        tag("td.wide", isReported ? summary(protection) : unknown),
                         tag(
                                 "td.wide",
                                 cluster.certificateExpiry().map(this::day).orElse(unknown)),
@@ -96,13 +94,24 @@ record FleetTable(LocaleFormat format) {
                                         .map(version -> tag("p.quiet", "Jangada " + version))
                                         .orElse(unknown))),
                 when(
-                        !cluster.findings().isEmpty(),
+                        !cluster.findings().isEmpty() || isReported,
                         tag(
                                 "tr.findings",
                                 tag("td.wide"),
                                 td(
                                         attr("colspan", FACT_COLUMNS),
-                                        each(cluster.findings(), finding -> tag("p", finding.sentence()))))));
+                                        each(cluster.findings(), finding -> tag("p", finding.sentence())),
+                                        when(
+                                                isReported,
+                                                details(
+                                                        false,
+                                                        FleetPageMessage.SHOW_PROTECTION,
+                                                        new ProtectionTable(
+                                                                        format,
+                                                                        protection,
+                                                                        words ->
+                                                                                served.command(cluster.member(), words))
+                                                                .html(false)))))));
     }
 
     Html pendingRow(String cluster) {
@@ -113,17 +122,17 @@ record FleetTable(LocaleFormat format) {
         return rowHead(link(Address.of(FleetPage.CLUSTERS, cluster, ""), cluster));
     }
 
-    private Optional<Html> drill(MemberStatus cluster) {
-        return cluster.failedDrill()
-                .map(time -> Mark.BAD.with(text(FleetPageMessage.DRILL_FAILED, format.moment(time))))
-                .or(() -> cluster.lastPassedDrill().map(format::time));
-    }
-
-    private Html lag(Duration lag) {
+    /** Names what fails, and counts the rest. */
+    private Html summary(Protection protection) {
+        List<Layer> failing = protection.layers(State.FAILING);
+        String others = Stream.of(State.ON, State.OFF, State.UNKNOWN)
+                .filter(state -> !protection.layers(state).isEmpty())
+                .map(state -> format.text(state.title()) + ": "
+                        + protection.layers(state).size())
+                .collect(Collectors.joining(" · "));
         return Html.all(
-                lag.compareTo(MAX_EXACT_LAG) < 0
-                        ? format.took(lag)
-                        : format.age(format.now().minus(lag)));
+                when(!failing.isEmpty(), tag("p", Mark.BAD.with(ProtectionTable.names(format, failing)))),
+                tag("p", others));
     }
 
     private Html day(Instant time) {

@@ -1,7 +1,5 @@
 package dev.jangada.server.pages.overview;
 
-import dev.jangada.backup.protection.State;
-import dev.jangada.backup.protection.Layer;
 import static dev.jangada.server.frame.Forms.*;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.command;
@@ -21,6 +19,8 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LogSummary;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.operations.status.DiagnosedStatus;
@@ -121,8 +121,9 @@ public record OverviewPage(ClusterData data) implements PageHandler {
         ClusterStatus status =
                 incident.map(deletion -> deletion.withoutRepeats(found)).orElse(found);
         // Only the list knows which backups lack volumes, and it may still be read.
-boolean areVolumesFailing = status.protection().layers(State.FAILING).contains(Layer.VOLUMES);
-Predicate<Backup> isPartial = backup -> list.map(all -> all.isPartial(backup)).orElseGet(() -> !backup.isWhole() || areVolumesFailing);
+        boolean areVolumesFailing = status.protection().layers(State.FAILING).contains(Layer.VOLUMES);
+        Predicate<Backup> isPartial = backup ->
+                list.map(all -> all.isPartial(backup)).orElseGet(() -> !backup.isWhole() || areVolumesFailing);
         // Of a part, nothing can be said yet: what is missing may be what is wrong.
         boolean isWhole = known.isWhole();
         String command = data.commandLine("status");

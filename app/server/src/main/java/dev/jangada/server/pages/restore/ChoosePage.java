@@ -195,7 +195,9 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                 "b",
                 offer.moment().map(format::longExactMoment).orElseGet(() -> format.longMoment(offer.time())),
                 PlanLabels.revision(format, offer.source()));
-        Html state = BackupLabels.with(offer.backup().state());
+        Html state = Html.all(
+                BackupLabels.with(offer.backup().state()),
+                BackupLabels.flaws(offer.backup().condition()));
         Html extent = BackupLabels.extent(offer.backup().backup());
         Html age = text(RestorePageMessage.AGE, format.age(offer.time()), offer.id());
         return choice(
