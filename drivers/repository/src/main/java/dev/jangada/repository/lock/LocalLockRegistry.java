@@ -36,6 +36,9 @@ public final class LocalLockRegistry {
      */
     private static final Map<Id, FileChannel> HELD = new ConcurrentHashMap<>();
 
+    /** Held while a file is opened, so that no thread opens one that another has created and not yet put into {@link #HELD}. */
+    private static final Object NOTES = new Object();
+
     /** File systems that only one machine can mount, so that after a reboot no file lock can still be held. */
     private static final Set<String> LOCAL =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "jfs", "bcachefs", "tmpfs", "overlay");
@@ -65,9 +68,15 @@ public final class LocalLockRegistry {
         if (directory.isEmpty()) {
             return;
         }
+        synchronized (NOTES) {
+            add(directory.get(), lock);
+        }
+    }
+
+    private void add(Path place, Id lock) {
         FileChannel note = null;
         try {
-            Path notes = PrivateFiles.createDirectories(directory.get());
+            Path notes = PrivateFiles.createDirectories(place);
             note = PrivateFiles.open(file(notes, lock), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             note.lock();
             note.write(ByteBuffer.wrap(Files.readAllBytes(BOOT)));
@@ -92,10 +101,12 @@ public final class LocalLockRegistry {
 
     /** Whether this installation wrote a lock whose process has ended or released it. */
     boolean isAbandoned(Id lock) {
-        if (directory.isEmpty() || HELD.containsKey(lock)) {
-            return false;
+        synchronized (NOTES) {
+            return directory.isPresent() && !HELD.containsKey(lock) && isUnlocked(file(directory.get(), lock));
         }
-        Path file = file(directory.get(), lock);
+    }
+
+    private static boolean isUnlocked(Path file) {
         // Shared, so that two processes that check at the same time do not mistake each other for the holder.
         try (FileChannel note = FileChannel.open(file, StandardOpenOption.READ);
                 FileLock free = note.tryLock(0, Long.MAX_VALUE, true)) {

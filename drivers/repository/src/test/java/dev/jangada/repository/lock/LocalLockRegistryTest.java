@@ -3,18 +3,21 @@ package dev.jangada.repository.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.concurrent.Background;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.JavaCommand;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.play.Play;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +34,26 @@ class LocalLockRegistryTest {
 
     private static RepositoryOptions options(Path directory, String installation) {
         return Play.options().withLockRegistry(directory.resolve(installation));
+    }
+
+    /** Volumes are backed up side by side, and each takes a lock and cleans up the registry. */
+    @Test
+    void aThreadDoesNotTakeTheNewLockOfAnotherForAbandoned() {
+        var registry = new LocalLockRegistry(Optional.of(directory), "repository");
+        Id lock = Id.of(new byte[0]);
+        try (var _ = Background.start(() -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                registry.removeStale(List.of());
+                Thread.yield();
+            }
+            return true;
+        })) {
+            for (int i = 0; i < 300; i++) {
+                registry.add(lock);
+                assertThat(directory.resolve("repository-" + lock)).exists();
+                registry.removed(lock);
+            }
+        }
     }
 
     @Test
