@@ -258,7 +258,8 @@ final class VolumeCopy {
         List<Remark> others = stored.warnings().stream()
                 .filter(warning -> !gap.equals(Optional.of(warning)))
                 .toList();
-        return new Result(new Stored(stored.snapshot(), stored.summary(), stored.addedBytes(), others), gap);
+        return new Result(
+                new Stored(stored.snapshot(), stored.summary(), stored.addedBytes(), others, stored.holds()), gap);
     }
 
     private Consistency consistency(CapturedTree tree, boolean hasDatabase, Start start) {
