@@ -58,6 +58,9 @@ record CheckedTypes(StatusRequest order, ClusterStatus status) {
         if (type == FindingType.NEVER_VERIFIED || type == FindingType.VERIFIED_TOO_OLD) {
             return isWholeCluster() || order.verifiedMaxAge().isPresent();
         }
+        if (type == FindingType.POST_HOOK_PENDING) {
+            return !status.has(FindingType.POST_HOOKS_UNKNOWN);
+        }
         if (type == FindingType.LAST_MADE_MISSING) {
             return !status.has(FindingType.RUNS_UNKNOWN);
         }

@@ -153,6 +153,8 @@ public enum FindingType {
     VOLUME_GAPS(degraded(BACKUPS).notifies(Topic.VOLUMES, "gaps").of(Layer.VOLUMES)),
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
     NO_VOLUME_BACKUP(note(BACKUPS)),
+    POST_HOOK_PENDING(degraded(BACKUPS).incident().notifies(Topic.VOLUMES, "hooks")),
+    POST_HOOKS_UNKNOWN(degraded(BACKUPS).unknown()),
 
     // Continuous backup
     RECORDER_BEHIND(degraded(BACKUPS).notifies(Topic.RECORDER, "stored-changes").of(Layer.CONTINUOUS_BACKUP)),

@@ -2,7 +2,9 @@ package dev.jangada.backup.status;
 
 import dev.jangada.backup.schedule.RunStatusFile;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What the settings and the state of this machine say about the protection of a cluster.
@@ -11,9 +13,14 @@ import java.util.Optional;
  * @param hasTargets whether notifications have a target or a monitor
  * @param oldestUnsent when the oldest notification was made that a target lacks
  * @param volumeRuns the status file of scheduled volume backups, if they are enabled
+ * @param pendingHooks returns the Pods whose post hook a volume backup has left, for the UID of the cluster if that is known
  */
 public record Setup(
-        boolean hasDrillPlace, boolean hasTargets, Optional<Instant> oldestUnsent, Optional<RunStatusFile> volumeRuns) {
+        boolean hasDrillPlace,
+        boolean hasTargets,
+        Optional<Instant> oldestUnsent,
+        Optional<RunStatusFile> volumeRuns,
+        Function<Optional<String>, List<String>> pendingHooks) {
     /** Nothing is set up. */
-    public static final Setup NONE = new Setup(false, false, Optional.empty(), Optional.empty());
+    public static final Setup NONE = new Setup(false, false, Optional.empty(), Optional.empty(), _ -> List.of());
 }

@@ -329,6 +329,7 @@ final class StatusCheck {
         StatusProbes.RunProbe runs = StatusProbes.probeRuns(order);
         findings.runs(runs, backups.flatMap(stored -> stored.layers().run()));
         findings.notifications();
+        findings.hooks(api.status().flatMap(ApiStatus::clusterUid).or(() -> backups.flatMap(BackupStatus::clusterUid)));
         runs.last().ifPresent(run -> backups.ifPresent(there -> findings.lastMade(run, there)));
         var status = new ClusterStatus(
                 order.cluster(),

@@ -338,6 +338,18 @@ final class StatusEvaluator {
                         .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence())));
     }
 
+    /** Reports the Pods that a killed volume backup has left between their hooks. */
+    void hooks(Optional<String> clusterUid) {
+        try {
+            List<String> pods = order.setup().pendingHooks().apply(clusterUid);
+            if (!pods.isEmpty()) {
+                add(FindingType.POST_HOOK_PENDING, some(pods), order.next().line("jangada", "backup", "create"));
+            }
+        } catch (Problem unreadable) {
+            add(FindingType.POST_HOOKS_UNKNOWN, unreadable);
+        }
+    }
+
     /** Reports notifications that have had time to be sent, and were not. */
     void notifications() {
         order.setup()

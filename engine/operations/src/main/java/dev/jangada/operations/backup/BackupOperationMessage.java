@@ -13,6 +13,5 @@ public enum BackupOperationMessage implements Message {
     NOTHING_TO_READ,
     OTHER_API_SERVER,
     EVIDENCE_NOT_KEPT,
-    VOLUMES_BUSY,
     ACCEPT_WITH_SELECTION
 }

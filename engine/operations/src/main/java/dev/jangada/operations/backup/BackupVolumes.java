@@ -12,6 +12,8 @@ import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.volumestate.VolumeLock;
+import dev.jangada.operations.volumestate.VolumeStateMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
@@ -93,7 +95,7 @@ public final class BackupVolumes {
                     List.of(),
                     List.of(),
                     Optional.of(Remark.of(problem)));
-            if (problem.message() == BackupOperationMessage.VOLUMES_BUSY) {
+            if (problem.message() == VolumeStateMessage.VOLUMES_BUSY) {
                 // The run in progress stores the record that counts.
                 return run;
             }

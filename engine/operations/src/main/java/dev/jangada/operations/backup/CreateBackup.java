@@ -20,6 +20,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.volumestate.PendingHooks;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

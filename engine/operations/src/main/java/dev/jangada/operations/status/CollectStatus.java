@@ -34,6 +34,7 @@ import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.procedure.ProcedureFinder;
+import dev.jangada.operations.volumestate.PendingHooks;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Observation;
@@ -281,7 +282,8 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 !targets.all().isEmpty(),
                 targets.outbox(cluster, name, Locale.ENGLISH, clock).flatMap(Outbox::oldestUnsent),
                 Optional.of(RunStatusFile.ofVolumes(cluster.stateFolder(), name))
-                        .filter(_ -> settings.volumes().enabled()));
+                        .filter(_ -> settings.volumes().enabled()),
+                new PendingHooks(cluster, name)::pods);
     }
 
     /** Reads the run from the status document; {@code docs/design} describes its fields. */

@@ -213,10 +213,16 @@ final class DisturbedBackupTest {
             assertThat(backup(3).at("/failure/code").asText()).isEqualTo("volumes-busy");
             run.kill();
         }
-        settings("excludeClaims: [shop/app]");
-        backup(0);
+        assertThat(backups.run("status", "--timeout=120s", "-ojson").out()).contains("post-hook-pending", "shop/app");
+        backups.must("backup", "create", "--no-etcd", "--no-hosts", "--no-volumes", "-n", SHOP);
 
         assertThat(hooks("app")).containsExactly("pre", "post", "pre", "post");
+        assertThat(backups.run("status", "--timeout=120s", "-ojson").out())
+                .contains("findings")
+                .doesNotContain("post-hook-pending");
+        settings("excludeClaims: [shop/app]");
+        backup(0);
+        assertThat(hooks("app")).hasSize(4);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.jangada.operations.backup;
+package dev.jangada.operations.volumestate;
 
 import dev.jangada.backup.schedule.RunLock;
 import dev.jangada.backup.schedule.UnitFiles;
@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Lets only one process of this machine back up the volumes of a cluster, or use the journal of its hooks. */
-final class VolumeLock {
+public final class VolumeLock {
 
     /** The locks that this process holds. A second attempt to take one would release it, because POSIX locks belong to the process. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -25,9 +25,9 @@ final class VolumeLock {
      * Does some work with the lock.
      *
      * @param name the name of the cluster's backups
-     * @throws Problem with {@link BackupOperationMessage#VOLUMES_BUSY} if the lock is held
+     * @throws Problem with {@link VolumeStateMessage#VOLUMES_BUSY} if the lock is held
      */
-    static <T> T with(Cluster cluster, String name, Supplier<T> work) {
+    public static <T> T with(Cluster cluster, String name, Supplier<T> work) {
         Path directory = cluster.stateFolder().resolve("volume-locks");
         Path file = directory.resolve(UnitFiles.name(name) + ".lock");
         try {
@@ -36,7 +36,7 @@ final class VolumeLock {
             throw JournalFolder.cannotWrite(directory, e);
         }
         if (!LOCKED.add(file)) {
-            throw new Problem(ExitCode.REFUSED, BackupOperationMessage.VOLUMES_BUSY, file);
+            throw new Problem(ExitCode.REFUSED, VolumeStateMessage.VOLUMES_BUSY, file);
         }
         try (var _ = take(file)) {
             return work.get();
@@ -50,7 +50,7 @@ final class VolumeLock {
             return RunLock.take(file);
         } catch (Problem problem) {
             throw problem.exitCode() == ExitCode.REFUSED
-                    ? new Problem(problem, ExitCode.REFUSED, BackupOperationMessage.VOLUMES_BUSY, file)
+                    ? new Problem(problem, ExitCode.REFUSED, VolumeStateMessage.VOLUMES_BUSY, file)
                     : problem;
         }
     }

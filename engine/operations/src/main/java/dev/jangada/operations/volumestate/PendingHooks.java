@@ -1,4 +1,4 @@
-package dev.jangada.operations.backup;
+package dev.jangada.operations.volumestate;
 
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.kube.cluster.LiveSource;
@@ -72,7 +72,7 @@ public final class PendingHooks {
         try {
             return Optional.of(VolumeLock.with(cluster, name, work));
         } catch (Problem problem) {
-            if (problem.message() == BackupOperationMessage.VOLUMES_BUSY) {
+            if (problem.message() == VolumeStateMessage.VOLUMES_BUSY) {
                 return Optional.empty();
             }
             throw problem;
