@@ -323,6 +323,10 @@ final class BackupCommandsTest {
         assertThat(noHosts.code()).isEqualTo(3);
         assertThat(noHosts.err()).contains("The host files are not in the backup", "no volume data of its own");
 
+        CliResult limited =
+                jangada("backup", "create", "--config", config, "--no-etcd", "--no-volumes", "-n", "default");
+        assertThat(limited.code()).as(limited.err()).isEqualTo(3);
+
         JsonNode leftOut = json(must("backup", "create", "--config", config, "--no-etcd", "--no-hosts", "-o", "json"));
         assertThat(leftOut.path("whole").asBoolean()).isTrue();
         assertThat(leftOut.path("volumesOmitted").asBoolean()).isTrue();

@@ -5,10 +5,10 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Workers;
@@ -22,6 +22,7 @@ import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.volumestate.PendingHooks;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeListener;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -135,6 +137,15 @@ public final class CreateBackup implements AutoCloseable {
      */
     public record Result(
             CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted, boolean isWhole) {}
+
+    /** The warnings about a configured part that could not be read. */
+    private static final Set<String> MISSING_PARTS = Stream.<Message>of(
+                    BackupOperationMessage.WITHOUT_ETCD,
+                    BackupOperationMessage.WITHOUT_HOSTS,
+                    BackupMessage.HOST_NOT_READ,
+                    BackupMessage.HOST_PARTLY_READ)
+            .map(Message::code)
+            .collect(Collectors.toSet());
 
     private final Cluster cluster;
     private final Request request;
@@ -282,18 +293,13 @@ public final class CreateBackup implements AutoCloseable {
                             .warn(new Problem(null, ExitCode.DONE, Holds.describe(hold, cluster.hints()))));
             StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());
         }
-        boolean isWhole = hasRequestedParts(created.backup())
+        // Not Backup.isWhole(): a limited backup has no holds, and one that leaves a part out keeps those of earlier
+        // backups.
+        boolean isWhole = created.backup().complete()
+                && created.manifest().warnings().stream().noneMatch(warning -> MISSING_PARTS.contains(warning.code()))
                 && volumes.map(VolumeRun::isComplete).orElse(true);
         return new Result(
                 created, volumes, !withVolumes && cluster.settings().volumes().enabled(), isWhole);
-    }
-
-    /** A part that the request leaves out keeps the hold of an earlier backup, but this one has not failed to read it. */
-    private boolean hasRequestedParts(Backup backup) {
-        return backup.complete()
-                && Hold.among(backup.snapshot().tags()).stream()
-                        .filter(hold -> hold.reason() == HoldReason.UNREAD)
-                        .noneMatch(hold -> request.reads(hold.subject().equals(Hold.ETCD) ? Input.ETCD : Input.HOSTS));
     }
 
     /** Runs as {@link #run(Listener)} does, for a request that omits the volumes. */
