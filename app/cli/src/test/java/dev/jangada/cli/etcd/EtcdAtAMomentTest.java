@@ -28,12 +28,14 @@ import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,10 +108,39 @@ class EtcdAtAMomentTest {
             assertThat(folder.resolve("one")).doesNotExist();
             assertThat(restoreOneOfTwo(jangada, pinned).code()).isZero();
 
+            List<Path> earlierPacks = packs(jangada);
             jangada.must("backup", "create");
             assertThat(new EvidenceStore(repository).list(Optional.empty()))
                     .singleElement()
                     .matches(entry -> entry.kind() == Evidence.Kind.CHANGES && entry.good());
+
+            // The second backup is lost, and no verification has noticed.
+            long later = cluster.api()
+                    .post("/api/v1/namespaces/default/configmaps", TestObjects.object("ConfigMap", NAME))
+                    .at("/metadata/resourceVersion")
+                    .asLong();
+            cluster.api().delete("/api/v1/namespaces/default/configmaps/" + NAME);
+            record(repository, cluster.etcd().dataDirectory().resolve("member/wal"));
+            for (Path pack : packs(jangada)) {
+                if (!earlierPacks.contains(pack)) {
+                    Files.delete(pack);
+                }
+            }
+            CliResult saved = jangada.run(
+                    "backup",
+                    "export",
+                    "backup:@" + later,
+                    "--etcd",
+                    folder.resolve("saved.db").toString());
+            assertThat(saved.code()).as(saved.err()).isZero();
+            assertThat(saved.err()).contains("is damaged", "backup:" + id.substring(0, 8) + "@" + later);
+            assertThat(revisionOfKey(folder.resolve("saved.db"))).contains(later);
+        }
+    }
+
+    private static List<Path> packs(BackupFixture jangada) throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of(jangada.url(), "data"))) {
+            return files.filter(Files::isRegularFile).toList();
         }
     }
 
@@ -142,10 +173,10 @@ class EtcdAtAMomentTest {
         }
     }
 
-    /** Stores what etcd has done since the backup, as a recorder would have. */
+    /** Stores what etcd has done since the first backup, as a recorder would have. */
     private void record(Repository repository, Path wal) {
         var backups = new Backups(repository);
-        Backup backup = backups.find(Backups.LATEST, Optional.empty());
+        Backup backup = backups.list(Optional.empty()).getFirst();
         EtcdSnapshotInfo base = backups.manifest(backup).etcd().orElseThrow();
         var revisions = new TreeMap<Long, List<Change>>();
         try (WorkingSnapshot snapshot =
@@ -157,8 +188,15 @@ class EtcdAtAMomentTest {
         }
         ChangeWriter writer = ChangeWriter.open(
                 repository, backup.cluster(), folder.resolve("spool"), ChangeWriter.DEFAULT_SPOOL_BYTES);
-        var _ = writer.begin(base.clusterId(), base.revision(), backup.time());
-        revisions.values().forEach(writer::append);
+        if (writer.tail().isEmpty()) {
+            var _ = writer.begin(base.clusterId(), base.revision(), backup.time());
+        }
+        revisions
+                .tailMap(writer.tail().orElseThrow().point().revision(), false)
+                .values()
+                .forEach(writer::append);
+        Backup last = backups.list(Optional.empty()).getLast();
+        writer.base(last, backups.manifest(last).etcd().orElseThrow().revision());
         writer.flush();
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.moment.Moments;
 import dev.jangada.backup.moment.UnrecordedChanges;
@@ -58,11 +59,12 @@ public record MomentFinder(BackupFinder finder, UnrecordedChanges unrecorded) {
         Notices notices = finder.user().notices();
         var moments = new Moments(backups, cluster, base, unrecorded, notices::warn);
         Instant now = finder.user().clock().instant();
-        Moment moment = switch (at) {
+        Moment found = switch (at) {
             case PointInTime.Revision(long revision) -> moments.at(revision);
             case PointInTime.Time(Instant time) -> moments.at(time, now);
             case PointInTime.Now _ -> moments.newest(now);
         };
+        Moment moment = base.isPresent() || found.timeline().isEmpty() ? found : withReadableManifest(backups, found);
         if (at instanceof PointInTime.Now) {
             reportNewest(moment, Duration.between(moment.time(), now), role);
         } else {
@@ -71,6 +73,19 @@ public record MomentFinder(BackupFinder finder, UnrecordedChanges unrecorded) {
         }
         ChangeProof.failureOf(backups, moment).ifPresent(notices::warn);
         return Optional.of(moment);
+    }
+
+    /** Every user of a moment begins with the manifest, so one that is lost must not make the moment unusable. */
+    private Moment withReadableManifest(Backups backups, Moment moment) {
+        return IntactBase.read(
+                backups,
+                moment,
+                Backup::hasAllObjects,
+                intact -> {
+                    var _ = backups.manifest(intact.base().backup());
+                    return intact;
+                },
+                finder.user().notices()::warn);
     }
 
     private void reportNewest(Moment moment, Duration age, Role role) {
