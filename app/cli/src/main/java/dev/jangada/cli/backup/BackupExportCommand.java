@@ -77,7 +77,7 @@ final class BackupExportCommand implements Callable<Integer> {
         }
         try (Repository repository = use.open(jangada)) {
             BrowseRepository backups = use.browse(jangada, repository);
-            Backup backup = backups.find(name.id(), false);
+            Backup backup = backups.findToRead(name.id());
             Export export = backups.export(backup);
             if (etcd != null) {
                 long size = export.etcd(etcd);

@@ -62,6 +62,11 @@ public record Grants(List<Grant> all) {
                 .max(Comparator.naturalOrder());
     }
 
+    /** Whether one of them is for every cluster, whatever its name. */
+    public boolean coversAllClusters() {
+        return all.stream().anyMatch(grant -> grant.clusters().toString().equals(EVERY_CLUSTER));
+    }
+
     /** These grants, with those for all clusters narrowed to one. */
     public Grants withDefaultCluster(String cluster) {
         return new Grants(all.stream()

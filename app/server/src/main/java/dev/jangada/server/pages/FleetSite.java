@@ -108,7 +108,16 @@ final class FleetSite implements Site {
                 Request inside = request.withoutPrefix(prefix(member).toString());
                 open.visit(member, pages -> pages.handle(inside, response, session));
             } else if (request.path().isEmpty() && request.method().equals("GET")) {
-                send(response, session, context, FleetPage.of(context, served, data, visibleTo(user)));
+                send(
+                        response,
+                        session,
+                        context,
+                        FleetPage.of(
+                                context,
+                                served,
+                                data,
+                                visibleTo(user),
+                                user.grants().coversAllClusters()));
             } else {
                 send(response, session, context, StatePages.notFound());
             }

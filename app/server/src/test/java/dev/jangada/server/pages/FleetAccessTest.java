@@ -217,6 +217,8 @@ class FleetAccessTest {
                             "GET /",
                             "GET /backups",
                             "GET /backups/*",
+                            "GET /volumes",
+                            "GET /drills",
                             "GET /changes",
                             "GET /objects",
                             "GET /hosts",

@@ -59,6 +59,20 @@ class FleetOverviewTest {
     }
 
     @Test
+    void aMisplacedSettingsFileIsNamedOnlyToUsersOfAllClusters() throws Exception {
+        fleet.withoutStatus("natal");
+        Files.writeString(fleet.directory("natal").resolveSibling("recife.yaml"), "cluster: {name: recife}");
+        try (PageServer server = serve();
+                BrowserSession browser = signedIn(server)) {
+            assertThat(browser.get("/").body()).contains("recife.yaml");
+        }
+        try (PageServer server = fleet.serve("ana:HASH:natal=admin\n", Optional.empty());
+                BrowserSession browser = signedIn(server)) {
+            assertThat(browser.get("/").body()).contains("natal").doesNotContain("recife.yaml");
+        }
+    }
+
+    @Test
     void theWorstClustersComeFirstAndNoneIsOpened() throws Exception {
         fleet.reporting(RECENT, false, names(246));
         fleet.reporting(RECENT, true, List.of("w-drill"));

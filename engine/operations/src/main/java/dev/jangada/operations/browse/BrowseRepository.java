@@ -63,6 +63,11 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
         return store().manifest(backup);
     }
 
+    /** As {@link #find}, for reading its data: warns if the backup is known to be damaged. */
+    public Backup findToRead(String id) {
+        return cluster.backups().findToRead(store(), id);
+    }
+
     /** Opens the objects of a backup. Closing them leaves the repository open. */
     public ObjectSource objects(Backup backup) {
         return store().open(backup);

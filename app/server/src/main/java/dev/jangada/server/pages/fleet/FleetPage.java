@@ -16,6 +16,7 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.Overview;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.server.data.FleetData;
 import dev.jangada.server.data.ServedFleet;
 import dev.jangada.server.frame.LocaleFormat;
@@ -73,13 +74,16 @@ public final class FleetPage {
      * Creates the page.
      *
      * @param isVisible whether the user has a role in the cluster with a name
+     * @param seesAll whether the user has a role in all clusters, and so may see the names of skipped files
      * @throws dev.jangada.problem.Problem if the fleet directory cannot be read
      */
-    public static Page of(PageContext context, ServedFleet served, FleetData data, Predicate<String> isVisible) {
+    public static Page of(
+            PageContext context, ServedFleet served, FleetData data, Predicate<String> isVisible, boolean seesAll) {
         FleetData.View view =
                 data.view(isVisible, READ_TIMEOUT, context.format().now().minus(MAX_ROW_AGE));
         boolean isLive = !view.pending().isEmpty();
-        Html content = new FleetPage(context, view).content(served);
+        Html content = new FleetPage(context, view)
+                .content(served, seesAll ? served.fleet().skipped() : List.of());
         return new Page(
                 OK,
                 text(FleetPageMessage.TITLE),
@@ -88,14 +92,18 @@ public final class FleetPage {
                 isLive);
     }
 
-    private Html content(ServedFleet served) {
+    private Html content(ServedFleet served, List<LocalizedMessage> skipped) {
+        Html warnings = when(
+                !skipped.isEmpty(),
+                Note.WARN.section("skipped", FleetPageMessage.SKIPPED, Html.each(skipped, warning -> p(warning))));
         int total = overview.clusters().size() + pending.size();
         if (total == 0) {
-            return head(h1(FleetPageMessage.NO_CLUSTERS), p(FleetPageMessage.NO_CLUSTERS_HINT));
+            return Html.all(head(h1(FleetPageMessage.NO_CLUSTERS), p(FleetPageMessage.NO_CLUSTERS_HINT)), warnings);
         }
         int unauthenticated = overview.unauthenticated().size();
         return Html.all(
                 head(headline(total), checked()),
+                warnings,
                 when(total > 1, filters(total)),
                 clusters(served),
                 when(

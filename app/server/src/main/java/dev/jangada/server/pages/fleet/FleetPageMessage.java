@@ -32,5 +32,6 @@ enum FleetPageMessage implements Message {
     NEVER,
     NOT_KNOWN,
     HEAD_PROTECTION,
-    SHOW_PROTECTION
+    SHOW_PROTECTION,
+    SKIPPED
 }

@@ -45,7 +45,7 @@ record MassDeletion(IncidentList list, List<Incident> unhandled) {
                 .orElse(status);
     }
 
-    private static boolean repeats(FindingType type, MissingObjects missing, Incident shown) {
+    static boolean repeats(FindingType type, MissingObjects missing, Incident shown) {
         if (type == FindingType.NAMESPACES_GONE) {
             return shown.deletedNamespaces().containsAll(missing.deletedNamespaces());
         }
