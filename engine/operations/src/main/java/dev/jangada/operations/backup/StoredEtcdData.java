@@ -38,7 +38,7 @@ public final class StoredEtcdData implements AutoCloseable {
         this.backups = backups;
         this.moment = moment;
         this.backup = moment.map(found -> found.base().backup())
-                .orElseGet(() -> cluster.backups().find(backups, name.id(), false));
+                .orElseGet(() -> cluster.backups().findToRead(backups, name.id()));
         this.snapshot = backups.manifest(backup)
                 .etcd()
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, BackupMessage.NO_ETCD, backup.sourceName()));

@@ -109,7 +109,7 @@ final class BackupSourceOpener {
         OptionalLong revision = name.revision();
         try (SharedRepository.Lease repository = shared.lease()) {
             var backups = new Backups(repository.repository());
-            return backups.openEtcd(finder.find(backups, name.id(), false), revision, cluster.etcdReadOptions());
+            return backups.openEtcd(finder.findToRead(backups, name.id()), revision, cluster.etcdReadOptions());
         }
     }
 
@@ -144,7 +144,7 @@ final class BackupSourceOpener {
     }
 
     private Backup find(Backups backups, SourceName.StoredBackup name) {
-        Backup backup = finder.find(backups, name.id(), false);
+        Backup backup = finder.findToRead(backups, name.id());
         warnIfPartial(backup);
         if (name.id().equals(Backups.LATEST)) {
             suggestNewer(backups, backup);
