@@ -68,6 +68,26 @@ groups:
           description: >-
             That does not mean that the backups are damaged. See why drills do not run with "jangada status" or "jangada schedule status".
 
+      - alert: JangadaClusterDown
+        expr: max by (cluster, code) (jangada_status_findings{severity="down"}) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.cluster }} is down ({{ $labels.code }})'
+          description: >-
+            See the cause and the next step with "jangada status".
+
+      - alert: JangadaProtectionFailing
+        expr: max by (cluster, layer) (jangada_protection{state="failing"}) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A protection of {{ $labels.cluster }} is failing: {{ $labels.layer }}'
+          description: >-
+            See what is at risk and the next step with "jangada status".
+
       - alert: JangadaRepositoryUnreachable
         expr: min by (cluster) (jangada_repository_up) == 0 or max by (cluster) (jangada_status_findings{code="repository-unknown"}) > 0
         for: 15m
@@ -79,7 +99,7 @@ groups:
             Nothing can be restored from it, and the next backup will fail. See why with "jangada repository info".
 
       - alert: JangadaBackupDamaged
-        expr: max by (cluster) (jangada_status_findings{code=~"verification-failed|backup-unreadable|snapshots-damaged|last-made-missing"}) > 0
+        expr: max by (cluster) (jangada_status_findings{code=~"verification-failed|backup-unreadable|snapshots-damaged|last-made-missing|damage-found"}) > 0
         for: 10m
         labels:
           severity: critical
@@ -130,7 +150,7 @@ groups:
             The latest changes cannot be restored. See how far they are stored with "jangada status", and the cause in the recorder's log.
 
       - alert: JangadaChangesUnusable
-        expr: max by (cluster) (jangada_status_findings{code=~"changes-proof-failed|changes-log-damaged|recorder-without-backup",severity="degraded"}) > 0
+        expr: max by (cluster) (jangada_status_findings{code=~"changes-proof-failed|changes-log-damaged|recorder-without-backup|recorder-missing",severity="degraded"}) > 0
         for: 10m
         labels:
           severity: warning

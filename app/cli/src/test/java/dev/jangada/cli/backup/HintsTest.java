@@ -60,7 +60,7 @@ class HintsTest {
         planted.backup("2026-10-02T03:00:00Z", true, Optional.empty());
         String incomplete = planted.backup("2026-10-03T03:00:00Z", false, Optional.empty());
         assertThat(ran("status", where).out())
-                .containsPattern("etcd snapshot +none in that backup")
+                .containsPattern("etcd +off +recovery of etcd")
                 .contains("To verify one: jangada backup verify latest" + tail)
                 .contains("To see what is missing: jangada backup show " + incomplete.substring(0, 8) + tail);
     }

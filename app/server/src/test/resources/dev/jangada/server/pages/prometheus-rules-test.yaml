@@ -201,3 +201,17 @@ tests:
           - {labels: '{alertname="JangadaFleetClusterCritical",cluster="silent"}', value: 1}
           - {labels: '{alertname="JangadaFleetStatusUnknown",cluster="forged"}', value: 1}
           - {labels: '{alertname="JangadaFleetClusterNeedsAttention",cluster="drill"}', value: 1}
+
+  - name: a cluster that is down, and a protection that fails
+    interval: 5m
+    input_series:
+      - {series: 'jangada_status_findings{cluster="production",severity="down",code="no-node-ready"}', values: 1x20}
+      - {series: 'jangada_status_findings{cluster="staging",severity="degraded",code="nodes-not-ready"}', values: 1x20}
+      - {series: 'jangada_protection{cluster="production",layer="volumes",state="failing"}', values: 1x20}
+      - {series: 'jangada_protection{cluster="production",layer="drill",state="off"}', values: 1x20}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertname=~"JangadaClusterDown|JangadaProtectionFailing",alertstate="firing"})
+        eval_time: 90m
+        exp_samples:
+          - {labels: '{alertname="JangadaClusterDown",cluster="production"}', value: 1}
+          - {labels: '{alertname="JangadaProtectionFailing",cluster="production"}', value: 1}

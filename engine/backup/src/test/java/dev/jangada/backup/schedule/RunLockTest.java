@@ -7,6 +7,8 @@ import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.JavaCommand;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -52,6 +54,23 @@ class RunLockTest {
                 System.out.println(lock == null ? "impossible" : "taken");
                 new CountDownLatch(1).await();
             }
+        }
+    }
+
+    @Test
+    void onlyAHolderThatDidNotReleaseTheLockHasAbandonedIt(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("run.lock");
+        String whileHeld;
+        try (RunLock first = RunLock.take(file)) {
+            assertThat(first.wasAbandoned()).isFalse();
+            whileHeld = Files.readString(file);
+        }
+        try (RunLock afterRelease = RunLock.take(file)) {
+            assertThat(afterRelease.wasAbandoned()).isFalse();
+        }
+        Files.writeString(file, whileHeld);
+        try (RunLock afterKill = RunLock.take(file)) {
+            assertThat(afterKill.wasAbandoned()).isTrue();
         }
     }
 }

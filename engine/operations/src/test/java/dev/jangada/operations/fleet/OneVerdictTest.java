@@ -15,6 +15,7 @@ import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.Protection.Count;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.ClusterStatus;
@@ -226,6 +227,32 @@ class OneVerdictTest {
             assertThat(notified(status())).containsExactly("missed-backup problem");
             now = now.plus(Duration.ofDays(7));
         }
+    }
+
+    @Test
+    void aBackupFromAFastClockIsMisdatedAndNotMissing() throws IOException {
+        var _ = nights.backUp(0);
+        Backup ahead = nights.backUp(5000);
+        now = Instant.now();
+        Files.createDirectories(RunStatusFile.folder(cluster().stateFolder()));
+        RunStatusFile.in(cluster().stateFolder(), NAME)
+                .write(run(new StepResult(
+                        Step.CREATE,
+                        StepResult.Outcome.OK,
+                        now,
+                        Duration.ZERO,
+                        ExitCode.DONE,
+                        Optional.empty(),
+                        List.of(),
+                        Map.of("asOf", ahead.time().getEpochSecond()))));
+        // With the fast clock, the backup is not in the future, but the store has received it long before its date.
+        now = ahead.time().plusSeconds(60);
+
+        assertThat(status().findings())
+                .extracting(StatusFinding::type)
+                .contains(FindingType.BACKUPS_MISDATED)
+                .doesNotContain(FindingType.LAST_MADE_MISSING);
+        assertThat(notified(status())).contains("backups problem").doesNotContain("damage problem");
     }
 
     @Test
