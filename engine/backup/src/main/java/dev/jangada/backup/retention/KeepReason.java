@@ -67,6 +67,8 @@ public sealed interface KeepReason {
         /** It might look old only because a clock is wrong. */
         DOUBTFUL_CLOCK(RetentionMessage.KEPT_DOUBTFUL_CLOCK),
 
+        /** The last moment of a recorder that has stopped is read from it. */
+        LAST_MOMENT(RetentionMessage.KEPT_LAST_MOMENT),
         /** Recorded changes are applied to it. */
         FOR_CHANGES(RetentionMessage.KEPT_FOR_CHANGES),
         /** It was not among those that were named to be removed. */

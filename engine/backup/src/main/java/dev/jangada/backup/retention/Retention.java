@@ -84,6 +84,12 @@ public record Retention(
                 .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.JUST_MADE)));
         backups.forEach(backup ->
                 Optional.ofNullable(held.get(backup.id())).ifPresent(reasons -> kept.putIfAbsent(backup, reasons)));
+        Set<String> lastMoments = changes.stream()
+                .flatMap(log -> log.held().stream().map(Id::toString))
+                .collect(Collectors.toSet());
+        backups.stream()
+                .filter(backup -> lastMoments.contains(backup.id()))
+                .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.LAST_MOMENT)));
         Set<String> bases = changes.stream()
                 .flatMap(log -> log.bases().stream().map(Id::toString))
                 .collect(Collectors.toSet());
@@ -243,7 +249,7 @@ public record Retention(
         RetentionMessage sentence = switch (reason) {
             case LAST_VERIFIED -> RetentionMessage.LAST_VERIFIED_STAYS;
             case LAST_COMPLETE -> RetentionMessage.LAST_COMPLETE_STAYS;
-            case FOR_CHANGES -> RetentionMessage.BASE_STAYS;
+            case FOR_CHANGES, LAST_MOMENT -> RetentionMessage.BASE_STAYS;
             case LAST_AT_ALL, LAST_WRITTEN, DOUBTFUL_CLOCK, MISDATED, JUST_MADE, NO_RULE, NOT_NAMED ->
                 RetentionMessage.LAST_STAYS;
         };

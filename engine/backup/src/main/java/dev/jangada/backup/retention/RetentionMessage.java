@@ -30,7 +30,8 @@ enum RetentionMessage implements Message {
     KEPT_HELD,
     KEPT_LAST_WRITTEN,
     KEPT_DOUBTFUL_CLOCK,
-    HELD_STAYS;
+    HELD_STAYS,
+    KEPT_LAST_MOMENT;
 
     /** The name of a period. */
     static RetentionMessage of(RetentionPeriod bucket) {
