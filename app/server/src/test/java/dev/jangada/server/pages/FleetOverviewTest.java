@@ -61,7 +61,7 @@ class FleetOverviewTest {
     @Test
     void aMisplacedSettingsFileIsNamedOnlyToUsersOfAllClusters() throws Exception {
         fleet.withoutStatus("natal");
-        Files.writeString(fleet.directory("natal").resolveSibling("recife.yaml"), "cluster: {name: recife}");
+        Files.writeString(fleet.directory("natal").resolveSibling("recife.yaml"), "repository: {url: ./recife}");
         try (PageServer server = serve();
                 BrowserSession browser = signedIn(server)) {
             assertThat(browser.get("/").body()).contains("recife.yaml");

@@ -131,7 +131,12 @@ record FleetTable(LocaleFormat format, ServedFleet served) {
                         + protection.layers(state).size())
                 .collect(Collectors.joining(" · "));
         return Html.all(
-                when(!failing.isEmpty(), tag("p", Mark.BAD.with(ProtectionTable.names(format, failing)))),
+                when(
+                        !failing.isEmpty(),
+                        tag(
+                                "p",
+                                Mark.BAD.with(format.text(State.FAILING.title()) + ": "
+                                        + ProtectionTable.names(format, failing)))),
                 tag("p", others));
     }
 
