@@ -67,7 +67,7 @@ final class RunTable {
             String added = terminal.size(numbers.getOrDefault("storedBytes", 0L));
             return ": " + terminal.text(ScheduleCommandMessage.VOLUMES_CREATED, numbers.get("volumes"), added);
         }
-        if (numbers.containsKey("sampledBytes")) {
+        if (numbers.containsKey("sampledBytes") && !numbers.containsKey("objects")) {
             return ": "
                     + terminal.text(
                             ScheduleCommandMessage.VOLUMES_SAMPLED,

@@ -81,5 +81,6 @@ public enum StatusCommandMessage implements Message {
     VOLUMES_FACT,
     LAST_DRILL,
     NEXT_STEP,
-    HOLD_COLUMNS
+    HOLD_COLUMNS,
+    LACKS_PARTS
 }

@@ -219,7 +219,11 @@ final class StatusText {
         String none = terminal.text(StatusCommandMessage.NONE);
         row(
                 StatusCommandMessage.LAST_BACKUP,
-                backups.complete().map(backup -> ago(backup, now)).orElse(none));
+                backups.complete()
+                        .map(backup -> backup.isWhole()
+                                ? ago(backup, now)
+                                : terminal.text(StatusCommandMessage.LACKS_PARTS, ago(backup, now)))
+                        .orElse(none));
 
         backups.restored().ifPresent(entry -> row(StatusCommandMessage.LAST_RESTORED, restored(entry)));
         DrillStatus drills = backups.drills();
