@@ -66,7 +66,8 @@ public record ProtectionTable(LocaleFormat format, Protection protection, Functi
 
     private static Optional<Section> page(Layer layer) {
         return switch (layer) {
-            case OBJECTS, ETCD, VERIFICATION -> Optional.of(Section.BACKUPS);
+            case OBJECTS -> Optional.of(Section.OBJECTS);
+            case ETCD, VERIFICATION -> Optional.of(Section.BACKUPS);
             case HOST_FILES -> Optional.of(Section.HOSTS);
             case VOLUMES -> Optional.of(Section.VOLUMES);
             case CONTINUOUS_BACKUP -> Optional.of(Section.CHANGES);

@@ -458,7 +458,6 @@ class PagesInBrowserTest {
     void whatIsGoneFromTheClusterIsFoundInItsBackup() {
         Tab tab = signedIn();
         tab.click("Objects");
-        tab.awaitFinished();
         tab.run("document.querySelector('#name').value = 'web'");
         tab.click("Search");
         tab.awaitFinished();
