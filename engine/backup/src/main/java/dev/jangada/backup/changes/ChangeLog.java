@@ -7,6 +7,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
  * changes are read on demand. It takes no lock, and the caller closes the repository. Thread-safe.
  */
 public final class ChangeLog {
+
+    /**
+     * A running cluster renews leases all the time. A timeline without a change for this long has probably leapt over that time, when a
+     * clock that was behind was corrected, so an earlier timeline knows better.
+     */
+    private static final Duration MAX_SILENCE = Duration.ofHours(1);
 
     private final Catalog catalog;
     private final String cluster;
@@ -190,14 +197,20 @@ public final class ChangeLog {
      * @return the revision with the time at which it was written, or at which its span begins; empty if the time was not recorded
      */
     public Optional<Point> at(Instant time) {
+        Point best = null;
         for (Timeline timeline : timelines.reversed()) {
-            for (Span span : timeline.spans().reversed()) {
-                if (span.includes(time)) {
-                    return Optional.of(at(timeline.id(), span, time));
-                }
+            if (best != null && best.time().plus(MAX_SILENCE).isAfter(time)) {
+                break;
+            }
+            Optional<Point> found = timeline.spans().reversed().stream()
+                    .filter(span -> span.includes(time))
+                    .findFirst()
+                    .map(span -> at(timeline.id(), span, time));
+            if (found.isPresent() && (best == null || found.get().time().isAfter(best.time()))) {
+                best = found.get();
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(best);
     }
 
     Point at(String timeline, Span span, Instant time) {

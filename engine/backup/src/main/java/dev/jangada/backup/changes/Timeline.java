@@ -1,5 +1,6 @@
 package dev.jangada.backup.changes;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,11 @@ public final class Timeline {
     /** Returns the newest stored revision, with the time up to which everything is stored. */
     public Point last() {
         return new Point(id(), spans.getLast().last(), spans.getLast().until());
+    }
+
+    /** Returns the time at which the previous timeline ended. It is later than the start of this one if the clock was set back. */
+    public Optional<Instant> previousEnd() {
+        return header.replaces().map(Point::time);
     }
 
     /** Whether the recorder left that timeline for this one, and nothing was added to it afterwards. */

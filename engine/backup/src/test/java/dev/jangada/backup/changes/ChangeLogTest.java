@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -200,6 +202,18 @@ class ChangeLogTest {
 
         assertThat(recording.log().storedUpTo()).contains(new Point(next, 4, timeOf(4)));
         assertThat(recording.log().at(timeOf(3))).contains(new Point(next, 3, timeOf(3)));
+    }
+
+    @Test
+    void aTimelineThatLeapsForwardDoesNotHideTheTimesOfThePreviousOne() {
+        recording.files(4);
+        Instant behind = timeOf(0).minus(Duration.ofDays(400));
+        String next = recording.writer.begin(Recording.ETCD, 9, behind);
+        recording.writer.confirm(timeOf(100));
+        recording.writer.flush();
+
+        assertThat(recording.log().at(timeOf(3))).contains(point(3));
+        assertThat(recording.log().at(timeOf(50))).contains(new Point(next, 9, behind));
     }
 
     @ParameterizedTest

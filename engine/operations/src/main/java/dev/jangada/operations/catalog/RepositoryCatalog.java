@@ -1,6 +1,7 @@
 package dev.jangada.operations.catalog;
 
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
@@ -15,6 +16,7 @@ import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -38,6 +40,7 @@ public final class RepositoryCatalog {
     private final List<VolumeRuns.Entry> runs;
     private final Map<String, VolumeHistory> histories = new HashMap<>();
     private final Map<String, List<Window>> windows = new HashMap<>();
+    private final Map<String, ChangeLog> logs = new HashMap<>();
     private @Nullable VolumeCatalog volumes;
     private @Nullable List<String> recordedClusters;
 
@@ -138,12 +141,18 @@ public final class RepositoryCatalog {
         if (!recordedClusters().contains(cluster)) {
             return List.of();
         }
-        return windows
-                .computeIfAbsent(
-                        cluster, _ -> ChangeLog.open(repository, cluster).windows())
-                .stream()
+        return windows.computeIfAbsent(cluster, _ -> log(cluster).windows()).stream()
                 .map(this::point)
                 .toList();
+    }
+
+    private ChangeLog log(String cluster) {
+        return logs.computeIfAbsent(cluster, _ -> ChangeLog.open(repository, cluster));
+    }
+
+    /** When the timeline before that of a period ended. */
+    Optional<Instant> previousEnd(String cluster, Window window) {
+        return log(cluster).timeline(window.first().timeline()).flatMap(Timeline::previousEnd);
     }
 
     /** The backups and then the recorded moments of one cluster or of all. */

@@ -56,7 +56,19 @@ public final class RestorePoint {
         // Without a record nothing can be missing, and the volume repository need not be listed.
         return catalog.runs(Optional.of(backup.cluster())).isEmpty()
                 ? List.of()
-                : history().losses(first, last);
+                : history().losses(firstOfItsOwn(), last);
+    }
+
+    /**
+     * A timeline that began while the clock was behind also spans times of the previous one. Volume data of those times may have expired
+     * before this timeline reached them.
+     */
+    private AsOf firstOfItsOwn() {
+        return window.flatMap(period -> catalog.previousEnd(backup.cluster(), period)
+                        .filter(end -> end.isAfter(period.first().time())
+                                && !end.isAfter(period.last().time())))
+                .<AsOf>map(AsOf.Time::new)
+                .orElse(first);
     }
 
     private VolumeHistory history() {
