@@ -164,7 +164,7 @@ public final class SnapshotCopier {
             } catch (MalformedException e) {
                 damaged.accept(id, from.damaged(FileKind.SNAPSHOT, id, e));
             } catch (MissingFileException forgottenMeanwhile) {
-                continue;
+                // There is nothing left to copy.
             }
         }
         chosen.sort(Comparator.comparing(each -> each.snapshot().time()));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +45,7 @@ class LocalLockRegistryTest {
         try (var _ = Background.start(() -> {
             while (!Thread.currentThread().isInterrupted()) {
                 registry.removeStale(List.of());
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
             return true;
         })) {
