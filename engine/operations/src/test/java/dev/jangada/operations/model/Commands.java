@@ -1,0 +1,105 @@
+package dev.jangada.operations.model;
+
+import dev.jangada.backup.create.CreateProgress;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.CopyBackups;
+import dev.jangada.operations.maintenance.PruneRepository;
+import dev.jangada.operations.record.SwitchRecorder;
+import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.check.CheckProgress;
+import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.prune.PruneOptions;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The real operations, called as the commands call them. Each returns whether it has reported success. */
+final class Commands {
+    private Commands() {}
+
+    static Nightly.Result scheduleRun(Cluster cluster) {
+        return new Nightly(cluster, Locale.ENGLISH, Optional.empty()).run(Nightly.Listener.NONE);
+    }
+
+    static boolean create(Cluster cluster, CreateBackup.Request request) {
+        try (CreateBackup backup = CreateBackup.plan(cluster, request)) {
+            return backup.run(() -> CreateProgress.NONE).isWhole();
+        }
+    }
+
+    static boolean forget(Cluster cluster, ForgetBackups.Request request) {
+        return inRepository(
+                cluster,
+                repository -> ForgetBackups.plan(cluster, repository, request)
+                        .run()
+                        .warnings()
+                        .isEmpty());
+    }
+
+    static boolean prune(Cluster cluster) {
+        return inRepository(
+                cluster,
+                repository -> new PruneRepository(cluster, repository)
+                        .run(PruneOptions.DEFAULT, PruneRepository.Listener.ALL)
+                        .warnings()
+                        .isEmpty());
+    }
+
+    static boolean copy(Cluster cluster, Path target) {
+        return inRepository(
+                cluster,
+                repository -> new CopyBackups(
+                                        cluster,
+                                        repository,
+                                        new RepositoryLocation.Directory(target),
+                                        cluster.repository().passphrase())
+                                .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE)
+                                .exitCode()
+                        == ExitCode.DONE);
+    }
+
+    static boolean verify(Cluster cluster, Id backup) {
+        try (VerifyBackup verify = VerifyBackup.plan(cluster, backup.toString(), false)) {
+            return verify.run(VerifyBackup.Request.ALL, VerifyBackup.Listener.NONE)
+                    .isIntact();
+        }
+    }
+
+    static boolean check(Cluster cluster) {
+        try (Repository repository = cluster.repository().openUncached()) {
+            return new CheckRepository(cluster, repository)
+                    .run(PackSelection.all(), CheckProgress.NONE)
+                    .isIntact();
+        }
+    }
+
+    static boolean repairIndex(Cluster cluster) {
+        return inRepository(cluster, repository -> {
+            Stream.concat(Stream.of(repository), repository.nested().stream()).forEach(each -> each.repairIndex(false));
+            return true;
+        });
+    }
+
+    static boolean switchRecorderOff(Cluster cluster) {
+        return inRepository(
+                cluster,
+                repository -> new SwitchRecorder(cluster, Machine.NAME, repository).off()
+                        != SwitchRecorder.Result.WAS_NOT_ON);
+    }
+
+    private static boolean inRepository(Cluster cluster, Predicate<Repository> work) {
+        try (Repository repository = cluster.repository().open()) {
+            return work.test(repository);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dev.jangada.operations.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.status.OverallStatus;
+import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.operations.holds.Holds;
+import dev.jangada.operations.model.Model.Effect;
+import dev.jangada.repository.format.Id;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Some nights with a story. Each begins and ends with a healthy cluster, everything switched on, and no alarm. */
+record Episode(String name, Consumer<Simulation> story) {
+
+    /** One of each kind. */
+    static List<Episode> all() {
+        var all = new ArrayList<Episode>();
+        Stream.of(Fault.values()).forEach(fault -> all.add(new Episode(fault.name(), life -> withFault(life, fault))));
+        all.add(new Episode("CHURN", Episode::churn));
+        all.add(new Episode("SWITCHED_OFF", Episode::switchedOff));
+        all.add(new Episode("MACHINE_OFF", Episode::machineOff));
+        all.add(new Episode("COPIES", Episode::copies));
+        all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
+        return all;
+    }
+
+    void play(Simulation life) {
+        life.note(name, "begins");
+        life.choices.hasCache = life.oneIn(2);
+        life.hasKills = true;
+        story.accept(life);
+        life.hasKills = false;
+        life.night();
+        life.cluster.scaleShop(FakeCluster.CONFIG_MAPS);
+    }
+
+    private static void withFault(Simulation life, Fault main) {
+        var faults = new LinkedHashSet<>(List.of(main));
+        while (life.oneIn(4)) {
+            faults.add(life.anyOf(Fault.COMPANIONS));
+        }
+        main.prepare(life);
+        life.faults.addAll(faults);
+        life.note("faults", faults);
+        List<Fault.Repair> repairs =
+                faults.stream().map(fault -> fault.begin(life)).toList();
+        // Enough for the rules to remove what is not held, and for a dead recorder to look like one that was removed.
+        life.nights(4);
+        if (main.destroysFiles()) {
+            awaitDamageReport(life);
+        }
+        life.hasKills = false;
+        var accepted = new TreeSet<String>();
+        repairs.forEach(repair -> repair.run(accepted));
+        life.note("repair", accepted);
+        if (!accepted.isEmpty()) {
+            accept(life, accepted);
+        }
+        life.endFaults();
+        if (main.destroysFiles()) {
+            life.faults.add(main);
+            repairRepository(life);
+            life.endFaults();
+        }
+        removeBackupsOfTheFuture(life);
+    }
+
+    private static void awaitDamageReport(Simulation life) {
+        life.hasKills = false;
+        Instant limit = life.time.now().plus(Simulation.SCRUB_PERIOD);
+        while (life.model.damage == Model.Damage.UNNOTICED && !life.model.first.damaged.isEmpty()) {
+            assertThat(life.time.now())
+                    .as("guarantee 5: damage is found and told in time")
+                    .isBefore(limit);
+            life.longNights(1);
+        }
+    }
+
+    /** Follows the page about a damaged repository. If that is not enough, the user begins a new repository. */
+    private static void repairRepository(Simulation life) {
+        life.step("repository check", Effect.ADDS, Commands::check);
+        life.step("repository repair", Effect.ADDS, Commands::repairIndex);
+        Action.CREATE.run(life);
+        Ledger ledger = life.model.first;
+        List<Id> damaged = ledger.backups.entrySet().stream()
+                .filter(backup -> ledger.damaged.contains(backup.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!damaged.isEmpty()) {
+            Action.forget(life, damaged, true);
+        }
+        Action.PRUNE.run(life);
+        if (life.step("repository check", Effect.ADDS, Commands::check)) {
+            assertThat(ledger.damaged.stream().map(Promise::name))
+                    .as("guarantee 1: the check says intact")
+                    .isEmpty();
+            life.model.damage = Model.Damage.NONE;
+        } else {
+            life.note("give up repository", "");
+            replaceRepository(life);
+        }
+    }
+
+    /** Status lists them until the user removes them. */
+    private static void removeBackupsOfTheFuture(Simulation life) {
+        try (Restorer restorer = life.model.first.open(life.machine)) {
+            List<Id> future = restorer.backups().stream()
+                    .filter(backup -> backup.time().isAfter(life.time.now()))
+                    .map(Backup::id)
+                    .toList();
+            if (!future.isEmpty()) {
+                Action.forget(life, future, true);
+            }
+        }
+    }
+
+    private static void accept(Simulation life, Set<String> subjects) {
+        // Another fault may have kept the change from being seen.
+        life.step(
+                "backup create",
+                Effect.BACKS_UP_VOLUMES,
+                cluster -> Commands.create(cluster, CreateBackup.Request.DEFAULT));
+        life.endFaults();
+        life.model.lastGood.accepted(subjects);
+        var request = new CreateBackup.Request(
+                        CreateBackup.Request.DEFAULT.inputs(), List.of(), subjects.contains("cluster"), false)
+                .withAccepted(subjects.size() > 1 ? List.of(Holds.ALL) : List.copyOf(subjects));
+        life.expectSuccess(
+                "backup create --accept", Effect.BACKS_UP_VOLUMES, cluster -> Commands.create(cluster, request));
+    }
+
+    /** Namespaces with PVCs come and go for long enough that their data must expire. One of them is very large. */
+    private static void churn(Simulation life) {
+        int period = life.choices.periodDays;
+        life.choices.periodDays = 1;
+        for (int size : List.of(3, life.oneIn(4) ? 120 : 10)) {
+            String namespace = "job-" + life.random.nextInt(1_000_000);
+            life.cluster.createNamespace(namespace, size);
+            life.night();
+            life.cluster.deleteNamespace(namespace);
+        }
+        life.longNights(7);
+        life.hasKills = false;
+        life.longNights(1);
+        life.model.checkSize(life.time.now());
+        life.choices.periodDays = period;
+    }
+
+    /** What the user switches off raises no alarm, and its last copy stays. */
+    private static void switchedOff(Simulation life) {
+        boolean withoutEtcd = life.oneIn(2);
+        life.isRecorderRunning = false;
+        life.hasKills = false;
+        life.expectSuccess("schedule remove --continuous", Effect.ADDS, Commands::switchRecorderOff);
+        life.hasKills = true;
+        life.model.isRecorderOn = false;
+        life.choices.hasEtcd = !withoutEtcd;
+        life.choices.hasVolumes = withoutEtcd;
+        // Without volumes, because a PVC on a node that is no host is a gap.
+        life.choices.hosts = withoutEtcd ? FakeCluster.HOSTS : FakeCluster.HOSTS.subList(0, 1);
+        life.note("switch off", withoutEtcd ? "etcd" : "volumes and a host");
+        life.nights(4);
+        life.choices.hasEtcd = true;
+        life.choices.hasVolumes = true;
+        life.choices.hosts = FakeCluster.HOSTS;
+        life.isRecorderRunning = true;
+    }
+
+    private static void machineOff(Simulation life) {
+        life.time.pass(Duration.ofDays(life.random.nextInt(10, 60)));
+        life.cluster.work();
+        life.cluster.keys().compact();
+        assertThat(life.alarms.status().verdict())
+                .as("guarantee 4: status after missed runs")
+                .isNotEqualTo(OverallStatus.OK);
+        life.nights(2);
+    }
+
+    /** Backups and moments expire in the first repository between two copies. */
+    private static void copies(Simulation life) {
+        life.hasKills = false;
+        life.choices.keepChangesDays = 1;
+        for (int i = 0; i < 2; i++) {
+            Action.COPY.run(life);
+            life.nights(2);
+        }
+        Action.COPY.run(life);
+    }
+
+    private static void replacedRepository(Simulation life) {
+        replaceRepository(life);
+        assertThat(life.alarms.status().verdict())
+                .as("guarantee 4: status of a replaced repository")
+                .isNotEqualTo(OverallStatus.OK);
+    }
+
+    private static void replaceRepository(Simulation life) {
+        life.machine.disk = life.machine.newRepository("repository");
+        life.model.first = new Ledger(life.machine.disk);
+        life.model.lastGood = new LastGoodCopies();
+        life.model.damage = Model.Damage.NONE;
+    }
+}

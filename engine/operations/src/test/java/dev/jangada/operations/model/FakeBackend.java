@@ -1,0 +1,143 @@
+package dev.jangada.operations.model;
+
+import dev.jangada.filetree.remote.Listing;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.Backend;
+import dev.jangada.repository.backend.CreateResult;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.backend.Payload;
+import dev.jangada.repository.backend.TruncatedFileException;
+import dev.jangada.repository.messages.RepositoryMessage;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+
+/**
+ * The way of one process to a {@link FakeDisk}.
+ *
+ * @param directory where the repository is on the disk: empty, or with a slash at its end
+ * @param onCall is run before each call, and again after one that changes something; it throws if the process is killed
+ * @param isJangada false for the checks, whose reads do not count as verification
+ */
+record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCall, boolean isJangada)
+        implements Backend {
+
+    @Override
+    public String location() {
+        return disk.path.resolve(directory).toString();
+    }
+
+    @Override
+    public int connections() {
+        return 1;
+    }
+
+    @Override
+    public void save(Handle handle, Payload payload) {
+        onCall.run();
+        if (handle.kind() == FileKind.PACK && disk.freeBytes.addAndGet(-payload.length()) < 0) {
+            disk.freeBytes.addAndGet(payload.length());
+            throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, location());
+        }
+        disk.save(
+                directory + handle.path(),
+                new FakeDisk.File(handle, payload.bytes().clone(), now(), time.now()));
+        if (handle.kind() == FileKind.STATUS && isJangada && directory.isEmpty()) {
+            // The overview of a fleet reads these from the real directory.
+            new LocalBackend(disk.path).save(handle, payload);
+        }
+        onCall.run();
+    }
+
+    @Override
+    public CreateResult create(Handle handle, Payload payload) {
+        if (disk.find(directory + handle.path()).isPresent()) {
+            return CreateResult.EXISTED;
+        }
+        save(handle, payload);
+        return CreateResult.CREATED;
+    }
+
+    private FakeDisk.File file(Handle handle) {
+        onCall.run();
+        return disk.find(directory + handle.path()).orElseThrow(() -> new MissingFileException(handle, null));
+    }
+
+    @Override
+    public byte[] load(Handle handle) {
+        return read(file(handle), 0, file(handle).bytes.length);
+    }
+
+    @Override
+    public byte[] load(Handle handle, long offset, int length) {
+        return read(file(handle), (int) offset, length);
+    }
+
+    private byte[] read(FakeDisk.File file, int offset, int length) {
+        if (offset + length > file.bytes.length) {
+            throw new TruncatedFileException(file.handle, offset + length, file.bytes.length);
+        }
+        if (isJangada && length == file.bytes.length) {
+            file.read = time.now();
+        }
+        return Arrays.copyOfRange(file.bytes, offset, offset + length);
+    }
+
+    @Override
+    public long size(Handle handle) {
+        return file(handle).bytes.length;
+    }
+
+    @Override
+    public Instant now() {
+        return disk.hasOwnClock ? time.now() : time.instant();
+    }
+
+    @Override
+    public void list(FileKind kind, Listing listing) {
+        onCall.run();
+        disk.list(directory, kind).forEach(file -> listing.file(file.handle.name(), file.bytes.length));
+    }
+
+    @Override
+    public Map<String, Instant> modificationTimes(FileKind kind) {
+        onCall.run();
+        return disk.list(directory, kind).stream()
+                .collect(Collectors.toMap(file -> file.handle.name(), file -> file.saved));
+    }
+
+    @Override
+    public void remove(Handle handle) {
+        try {
+            onCall.run();
+            disk.remove(directory + handle.path());
+            onCall.run();
+        } catch (CancellationException killed) {
+            // The kernel releases the file locks of a dead process. In this process, only a refused deletion does that.
+            throw handle.kind() == FileKind.LOCK
+                    ? new Problem(killed, ExitCode.FAILED, RepositoryMessage.NOT_ALLOWED, handle)
+                    : killed;
+        }
+    }
+
+    @Override
+    public Optional<Problem> checkDeletePermission(Set<FileKind> kinds) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Backend nested(String name) {
+        return new FakeBackend(disk, directory + name + "/", time, onCall, isJangada);
+    }
+
+    @Override
+    public void close() {}
+}

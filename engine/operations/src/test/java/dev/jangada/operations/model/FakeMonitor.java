@@ -1,0 +1,53 @@
+package dev.jangada.operations.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.model.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Receives the webhook and the pings, and knows what the user has been told. */
+final class FakeMonitor {
+    /** These tell of an event, and are never resolved. */
+    private static final Set<String> EVENTS = Set.of("gap", "incident", "copy");
+
+    /** @param writes {@link FakeDisk#writes} when it arrived */
+    record Ping(boolean isSuccess, int writes) {}
+
+    private final Map<String, String> problems = new TreeMap<>();
+    private final List<Ping> pings = new ArrayList<>();
+
+    synchronized void receive(FakeServer.Request request, int writes) {
+        if (request.target().startsWith("/ping")) {
+            pings.add(new Ping(!request.target().endsWith("/fail"), writes));
+            return;
+        }
+        try {
+            JsonNode message = Json.mapper().readTree(request.body());
+            String topic = message.path("topic").asText();
+            if (message.path("state").asText().equals("ok")) {
+                problems.remove(topic);
+            } else if (!EVENTS.contains(topic)) {
+                problems.put(topic, message.path("text").asText());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The text of each problem that was notified and not resolved, by its topic. */
+    synchronized Map<String, String> problems() {
+        return new TreeMap<>(problems);
+    }
+
+    /** The pings since the last call. */
+    synchronized List<Ping> takePings() {
+        List<Ping> taken = List.copyOf(pings);
+        pings.clear();
+        return taken;
+    }
+}

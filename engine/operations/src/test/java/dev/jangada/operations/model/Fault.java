@@ -1,0 +1,231 @@
+package dev.jangada.operations.model;
+
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.operations.model.Model.Effect;
+import dev.jangada.repository.backend.FileKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What goes wrong for some nights, until the user repairs or accepts it. */
+enum Fault {
+    CLOCK_AHEAD {
+        // A rule by count alone does not look at the clock.
+        @Override
+        void prepare(Simulation life) {
+            life.choices.keepWithinDays = 3 * life.choices.periodDays;
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            return wrongClock(life, life.anyOf(List.of(Duration.ofDays(20), Duration.ofDays(400))));
+        }
+    },
+    CLOCK_BEHIND {
+        @Override
+        Repair begin(Simulation life) {
+            return wrongClock(
+                    life, life.anyOf(List.of(Duration.ofHours(-5), Duration.ofDays(-20), Duration.ofDays(-400))));
+        }
+    },
+    UNMOUNTED_DISK(Layer.VOLUMES) {
+        @Override
+        Repair begin(Simulation life) {
+            FakeVolume volume = life.cluster.volume(FakeCluster.DATA_VOLUMES.getFirst());
+            volume.isUnmounted = true;
+            life.suspect.add(volume.name);
+            return _ -> volume.isUnmounted = false;
+        }
+    },
+    RECREATED_PVC(Layer.VOLUMES) {
+        // A name that gets a new PVC twice in a week counts as that of a job.
+        @Override
+        void prepare(Simulation life) {
+            while (life.cluster.lastReplacement.plus(Duration.ofDays(8)).isAfter(life.time.now())) {
+                life.longNights(1);
+            }
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            FakeVolume old = life.cluster.volume(FakeCluster.DATA_VOLUMES.getLast());
+            FakeVolume created = life.cluster.createVolume(old.name, old.node);
+            if (life.oneIn(2)) {
+                // An application that initializes its new volume, which then has the old size.
+                life.cluster.fill(created, "file");
+            }
+            life.suspect.add(old.name);
+            boolean isRestored = life.oneIn(2);
+            return accepted -> {
+                if (isRestored) {
+                    old.disk.files().forEach((name, file) -> created.disk.write(name, file.text(), file.modified()));
+                } else {
+                    life.cluster.fill(created, "file");
+                    accepted.add(old.name);
+                }
+            };
+        }
+    },
+    BROKEN_SSH(Layer.HOST_FILES) {
+        @Override
+        Repair begin(Simulation life) {
+            life.cluster.unreachableHosts.addAll(
+                    life.oneIn(3) ? FakeCluster.HOSTS : List.of(life.anyOf(FakeCluster.HOSTS)));
+            life.cluster.unreachableHosts.forEach(host -> life.suspect.add("host:" + host));
+            return _ -> life.cluster.unreachableHosts.clear();
+        }
+    },
+    ETCD_REFUSES(Layer.ETCD) {
+        @Override
+        Repair begin(Simulation life) {
+            life.cluster.isEtcdRefusing = true;
+            life.suspect.add("etcd");
+            return _ -> life.cluster.isEtcdRefusing = false;
+        }
+    },
+    DELETED_OBJECTS(Layer.OBJECTS) {
+        // Objects are compared with their smallest number in the last week.
+        @Override
+        void prepare(Simulation life) {
+            life.cluster.scaleShop(FakeCluster.MANY_CONFIG_MAPS);
+            life.longNights(2);
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            life.cluster.scaleShop(0);
+            life.suspect.add("objects");
+            boolean isRestored = life.oneIn(2);
+            return accepted -> {
+                life.cluster.scaleShop(isRestored ? FakeCluster.MANY_CONFIG_MAPS : FakeCluster.CONFIG_MAPS);
+                if (!isRestored) {
+                    accepted.add("objects");
+                }
+            };
+        }
+    },
+    DEAD_RECORDER(Layer.CONTINUOUS_BACKUP) {
+        @Override
+        Repair begin(Simulation life) {
+            life.isRecorderRunning = false;
+            return _ -> life.isRecorderRunning = true;
+        }
+    },
+    REINSTALLED_CLUSTER(Layer.OBJECTS) {
+        @Override
+        Repair begin(Simulation life) {
+            life.cluster.install();
+            life.suspect.add("cluster");
+            return accepted -> {
+                accepted.add("cluster");
+                accepted.addAll(FakeCluster.DATA_VOLUMES);
+            };
+        }
+    },
+    FULL_DISK {
+        @Override
+        Repair begin(Simulation life) {
+            // Less than nothing, so that a prune makes no room.
+            life.machine.disk.freeBytes.set(Long.MIN_VALUE / 2);
+            return _ -> life.machine.disk.freeBytes.set(Long.MAX_VALUE / 2);
+        }
+    },
+    LOST_VOLUMES {
+        @Override
+        Repair begin(Simulation life) {
+            FakeDisk disk = life.machine.disk;
+            disk.files().keySet().stream()
+                    .filter(name -> name.startsWith("volumes/"))
+                    .forEach(disk::remove);
+            return damaged(life);
+        }
+    },
+    LOST_FILE {
+        @Override
+        Repair begin(Simulation life) {
+            life.machine.disk.remove(anyFile(life));
+            return damaged(life);
+        }
+    },
+    DAMAGED_FILE {
+        @Override
+        Repair begin(Simulation life) {
+            life.machine.disk.flipBit(anyFile(life), life.random.nextInt(1 << 20));
+            return damaged(life);
+        }
+    };
+
+    /** The faults that can be added to any other. */
+    static final List<Fault> COMPANIONS = List.of(UNMOUNTED_DISK, BROKEN_SSH, ETCD_REFUSES, DEAD_RECORDER);
+
+    /** Ends a fault. */
+    interface Repair {
+        /** @param accepted receives the subjects whose change the user accepts instead */
+        void run(Set<String> accepted);
+    }
+
+    private final @Nullable Layer layer;
+
+    Fault() {
+        this.layer = null;
+    }
+
+    Fault(Layer layer) {
+        this.layer = layer;
+    }
+
+    /** Arranges what this fault needs to do harm. */
+    void prepare(Simulation life) {}
+
+    abstract Repair begin(Simulation life);
+
+    /** The row of the table that must be failing, if it is certain which. */
+    List<Layer> layers() {
+        return layer == null ? List.of() : List.of(layer);
+    }
+
+    boolean destroysFiles() {
+        return this == LOST_VOLUMES || this == LOST_FILE || this == DAMAGED_FILE;
+    }
+
+    boolean leavesRepositoryAlone() {
+        return !destroysFiles() && this != FULL_DISK;
+    }
+
+    /** Whether the user must know of this fault after a scheduled run. */
+    boolean mustBeHeard(Simulation life) {
+        if (destroysFiles()) {
+            // Damage that harms nothing, or only what has expired, need not be told.
+            return !life.model.first.damaged.isEmpty()
+                    && (this == LOST_VOLUMES || life.model.damage == Model.Damage.REPORTED);
+        }
+        // Only a backup shows what is wrong with its sources.
+        return this == FULL_DISK || this == DEAD_RECORDER || !life.faults.contains(FULL_DISK);
+    }
+
+    private static Repair wrongClock(Simulation life, Duration ahead) {
+        life.note("clock", ahead.toHours() + " h");
+        life.time.setError(ahead);
+        life.suspect.add("clock");
+        return _ -> life.time.setError(Duration.ZERO);
+    }
+
+    private static String anyFile(Simulation life) {
+        FileKind kind =
+                life.anyOf(List.of(FileKind.PACK, FileKind.PACK, FileKind.PACK, FileKind.INDEX, FileKind.SNAPSHOT));
+        String name = life.anyOf(life.machine.disk.files().entrySet().stream()
+                .filter(file -> file.getValue().handle.kind() == kind)
+                .map(Map.Entry::getKey)
+                .toList());
+        life.note("destroy", name);
+        return name;
+    }
+
+    private static Repair damaged(Simulation life) {
+        life.model.damage = Model.Damage.UNNOTICED;
+        life.check(Effect.DAMAGES);
+        return _ -> {};
+    }
+}

@@ -1,0 +1,274 @@
+package dev.jangada.operations.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.changes.Window;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.Cluster;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.store.AsOf;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The independent record of what was stored, which both repositories are compared with after each step. */
+final class Model {
+
+    /** What a step may do to the repository. */
+    enum Effect {
+        /** It removes nothing. */
+        ADDS,
+        /** It stores a backup with the data of every PVC that can be read, and removes nothing. */
+        BACKS_UP_VOLUMES,
+        APPLIES_RULES,
+        /** Both of these. */
+        BACKS_UP_AND_APPLIES_RULES,
+        /** It removes the backups that the user has named. */
+        REMOVES_NAMED,
+        /** A fault destroys files. */
+        DAMAGES
+    }
+
+    /** Whether files are damaged or lost, and whether Jangada has said so. */
+    enum Damage {
+        NONE,
+        UNNOTICED,
+        REPORTED
+    }
+
+    Ledger first;
+    Ledger second;
+    LastGoodCopies lastGood = new LastGoodCopies();
+    Damage damage = Damage.NONE;
+    boolean isRecorderOn;
+
+    /** The backups that the user is removing. */
+    final Set<Id> named = new HashSet<>();
+
+    private final Machine machine;
+    private final Random random;
+    private final RetentionBounds bounds;
+
+    Model(Machine machine, Random random) {
+        this.machine = machine;
+        this.random = random;
+        this.bounds = new RetentionBounds(machine.choices);
+        this.first = new Ledger(machine.disk);
+        this.second = new Ledger(machine.secondDisk);
+    }
+
+    /**
+     * Records what a step has added, and checks the first two guarantees.
+     *
+     * @param moment what the recorder has stored in this step
+     */
+    void check(Truth now, Effect effect, Optional<Point> moment) {
+        try (Restorer restorer = first.open(machine)) {
+            List<Backup> listed = restorer.backups();
+            List<Window> windows = restorer.log().windows();
+            var added = new ArrayList<Promise>();
+            listed.stream()
+                    .filter(backup -> !first.backups.containsKey(backup.original()))
+                    .toList()
+                    .forEach(backup -> added.add(addBackup(restorer, backup, now, effect)));
+            moment.filter(_ -> now.isGood("clock"))
+                    .ifPresent(point -> addMoment(restorer, windows, point, now).ifPresent(added::add));
+            checkRemovals(listed, windows, now, effect);
+            // New data may inherit damage only until that is known. What it restores from earlier backups may be
+            // damaged for longer.
+            Predicate<Promise> mayBeDamaged =
+                    promise -> effect == Effect.DAMAGES || (damage == Damage.UNNOTICED && added.contains(promise));
+            List<Promise> lost = first.restoreAll(restorer, listed, windows, mayBeDamaged, random);
+            if (!lost.isEmpty()) {
+                checkVerificationFails(listed, lost);
+            }
+
+            lastGood.check(first, restorer, now, machine.choices.hosts, effect == Effect.DAMAGES);
+        }
+    }
+
+    private Promise addBackup(Restorer restorer, Backup backup, Truth now, Effect effect) {
+        String name = backup.sourceName() + " of " + now.time().truncatedTo(ChronoUnit.SECONDS);
+        var promise = new Promise(name, now, restoredVolumes(restorer, now, new AsOf.OfBackup(backup)));
+        Set<String> own = restorer.volumes().all().stream()
+                .filter(volume -> volume.origin().belongsTo(backup))
+                .map(volume -> volume.name().toString())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (effect == Effect.BACKS_UP_VOLUMES || effect == Effect.BACKS_UP_AND_APPLIES_RULES) {
+            assertThat(own).as("guarantee 1: the volumes of %s", name).isEqualTo(now.readableVolumes());
+        }
+        own.removeIf(volume -> damage == Damage.UNNOTICED && !promise.volumes().containsKey(volume));
+        own.forEach(volume -> assertThat(Objects.equals(
+                        promise.volumes().get(volume), now.volumes().get(volume)))
+                .as("guarantee 1 and 5: %s restores the files that %s had", name, volume)
+                .isTrue());
+        first.backups.put(backup.original(), promise);
+        lastGood.add(backup.original(), promise, own);
+        return promise;
+    }
+
+    private Optional<Promise> addMoment(Restorer restorer, List<Window> windows, Point point, Truth now) {
+        boolean isListed = Ledger.window(windows, point).isPresent();
+        assertThat(isListed || damage != Damage.NONE)
+                .as("guarantee 1: the recorded moment %s is listed", point)
+                .isTrue();
+        var promise = new Promise(
+                "the moment " + point.time(), now, restoredVolumes(restorer, now, new AsOf.Time(point.time())));
+        // A moment needs older files, which may have been damaged before it was recorded.
+        if (isListed && damage == Damage.NONE) {
+            first.moments.put(point, promise);
+            return Optional.of(promise);
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, Map<String, String>> restoredVolumes(Restorer restorer, Truth now, AsOf asOf) {
+        var volumes = new TreeMap<String, Map<String, String>>();
+        for (String volume : now.volumes().keySet()) {
+            try {
+                restorer.files(volume, asOf).ifPresent(files -> volumes.put(volume, files));
+            } catch (Problem problem) {
+                assertThat(damage)
+                        .as("guarantee 1: %s", problem.in(Locale.ENGLISH))
+                        .isNotEqualTo(Damage.NONE);
+            }
+        }
+        return volumes;
+    }
+
+    private void checkRemovals(List<Backup> listed, List<Window> windows, Truth now, Effect effect) {
+        Set<Id> before = Set.copyOf(first.backups.keySet());
+        Set<Promise> damaged = Collections.newSetFromMap(new IdentityHashMap<>());
+        damaged.addAll(first.damaged);
+        List<Promise> backups = first.dropUnlistedBackups(listed);
+        List<Promise> moments = first.dropUnlistedMoments(windows).stream()
+                .filter(moment -> !damaged.contains(moment))
+                .toList();
+        if (!backups.isEmpty() || !moments.isEmpty() || effect == Effect.DAMAGES) {
+            first.rereadMoments();
+        }
+        switch (effect) {
+            case ADDS, BACKS_UP_VOLUMES ->
+                assertThat(Stream.concat(backups.stream(), moments.stream()).map(Promise::name))
+                        .as("guarantee 1: this step removes nothing")
+                        .isEmpty();
+            case APPLIES_RULES, BACKS_UP_AND_APPLIES_RULES -> {
+                bounds.checkRemovedBackups(
+                        backups.stream()
+                                .filter(backup -> !damaged.contains(backup))
+                                .toList(),
+                        first.backups.values(),
+                        now.time());
+                bounds.checkRemovedMoments(
+                        moments, first.moments.values(), now.time(), isRecorderOn && damage == Damage.NONE);
+            }
+            case REMOVES_NAMED ->
+                before.stream().filter(id -> !first.backups.containsKey(id)).forEach(id -> {
+                    assertThat(named)
+                            .as("guarantee 1: only named backups are removed")
+                            .contains(id);
+                    lastGood.removed(id);
+                });
+            case DAMAGES -> {}
+        }
+    }
+
+    /** Verifies on a copy of the disk, so that Jangada still has to find the damage by itself. */
+    private void checkVerificationFails(List<Backup> listed, List<Promise> lost) {
+        for (Backup backup : listed) {
+            if (lost.contains(first.backups.get(backup.original()))) {
+                assertThat(isIntact(cluster -> Commands.verify(cluster, backup.id())))
+                        .as("guarantee 1: %s cannot be restored, but verification says intact", backup.sourceName())
+                        .isFalse();
+            }
+        }
+        assertThat(isIntact(Commands::check))
+                .as(
+                        "guarantee 1: %s cannot be restored, but the check says intact",
+                        lost.getFirst().name())
+                .isFalse();
+    }
+
+    private boolean isIntact(Predicate<Cluster> verification) {
+        try {
+            return verification.test(machine.observer(first.disk.copy()));
+        } catch (Problem problem) {
+            return false;
+        }
+    }
+
+    /**
+     * Checks the third guarantee after a copy.
+     *
+     * @param isFinished whether it ran to its end, so that the second repository must have everything that is intact
+     */
+    void checkCopy(boolean isFinished) {
+        try (Restorer restorer = second.open(machine)) {
+            List<Backup> listed = restorer.backups();
+            List<Window> windows = restorer.log().windows();
+            assertThat(Stream.concat(
+                                    second.dropUnlistedBackups(listed).stream(),
+                                    second.dropUnlistedMoments(windows).stream())
+                            .map(Promise::name))
+                    .as("guarantee 3: a copy removes nothing")
+                    .isEmpty();
+            listed.forEach(backup -> second.backups.computeIfAbsent(backup.original(), first.backups::get));
+            // A copy that is killed may have moments whose backups an earlier one has brought.
+            first.moments.forEach((point, promise) -> {
+                if (isFinished
+                        && damage == Damage.NONE
+                        && Ledger.window(windows, point).isPresent()) {
+                    second.moments.put(point, promise);
+                }
+            });
+            if (isFinished) {
+                assertThat(first.backups.entrySet().stream()
+                                .filter(backup -> !first.damaged.contains(backup.getValue())
+                                        && !second.backups.containsKey(backup.getKey()))
+                                .map(backup -> backup.getValue().name()))
+                        .as("guarantee 3: every intact backup is copied")
+                        .isEmpty();
+                assertThat(first.moments.keySet().stream()
+                                .filter(point -> damage == Damage.NONE && !second.moments.containsKey(point)))
+                        .as("guarantee 3: every moment is copied")
+                        .isEmpty();
+            }
+            second.restoreAll(restorer, listed, windows, first.damaged::contains, random);
+        }
+    }
+
+    /** Checks that ordinary churn has not filled the repository. */
+    void checkSize(Instant now) {
+        try (Restorer restorer = first.open(machine)) {
+            bounds.checkSize(first, restorer.volumes().all(), now);
+        }
+    }
+
+    /** Checks the fifth guarantee: Jangada has read every pack since a time. */
+    void checkReadSince(Instant limit) {
+        assertThat(first.disk.files().entrySet().stream()
+                        .filter(file -> file.getValue().handle.kind() == FileKind.PACK
+                                && file.getValue().read.isBefore(limit))
+                        .map(file -> file.getKey() + " at " + file.getValue().read))
+                .as("guarantee 5: all packs were read since %s", limit)
+                .isEmpty();
+    }
+}

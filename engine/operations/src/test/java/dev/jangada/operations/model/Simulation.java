@@ -1,0 +1,258 @@
+package dev.jangada.operations.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.changes.Point;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.model.Model.Effect;
+import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** One seeded life of a cluster. Each method that runs a command is a step, after which the guarantees are checked. */
+final class Simulation implements AutoCloseable {
+    /** The period in which all data is read again. */
+    static final Duration SCRUB_PERIOD = Duration.ofDays(30);
+
+    /** Less than the week after which a pause looks like a jump of the clock. */
+    static final int LONG_PERIOD_DAYS = 6;
+
+    private static final int HISTORY_LINES = 45;
+    private static final int KILL_ONE_IN = 12;
+
+    final Random random;
+    final FakeTime time = new FakeTime();
+    final FakeCluster cluster;
+    final Machine machine;
+    final UserChoices choices;
+    final Model model;
+    final Alarms alarms;
+
+    /** The faults that last, those of which the user must have heard, and the subjects that they spoil. */
+    final List<Fault> faults = new ArrayList<>();
+
+    final Set<String> suspect = new TreeSet<>();
+
+    /** How often each kind of step was taken. */
+    final Map<String, Integer> counts = new TreeMap<>();
+
+    boolean isRecorderRunning = true;
+
+    /** Whether processes are killed now and then. Repairs are not, because the user would repeat them. */
+    boolean hasKills;
+
+    private final Set<Fault> heard = EnumSet.noneOf(Fault.class);
+    private final Deque<String> history = new ArrayDeque<>();
+    private final Map<String, Integer> calls = new HashMap<>();
+    private int goodRunsInARow;
+
+    Simulation(long seed, Path folder) {
+        random = new Random(seed);
+        cluster = new FakeCluster(random, time);
+        machine = new Machine(folder, time, cluster, seed % 2 == 0);
+        choices = machine.choices;
+        // Its own generator, so that what the checks sample does not change what happens next.
+        model = new Model(machine, new Random(seed));
+        alarms = new Alarms(machine);
+    }
+
+    void note(String what, Object details) {
+        counts.merge(what, 1, Integer::sum);
+        history.add(time.now().truncatedTo(ChronoUnit.MINUTES) + " " + what + " " + details);
+        if (Boolean.getBoolean("jangada.model.trace")) {
+            System.out.println(history.getLast());
+        }
+        if (history.size() > HISTORY_LINES) {
+            history.removeFirst();
+        }
+    }
+
+    String history() {
+        return String.join("\n", history);
+    }
+
+    Duration age() {
+        return Duration.between(FakeTime.START, time.now());
+    }
+
+    boolean oneIn(int times) {
+        return random.nextInt(times) == 0;
+    }
+
+    <T> T anyOf(Collection<T> values) {
+        return List.copyOf(values).get(random.nextInt(values.size()));
+    }
+
+    /** Lets the time pass until the next scheduled run, and runs it. */
+    void night() {
+        Duration period = Duration.ofDays(choices.periodDays);
+        if (oneIn(3)) {
+            pass(period.dividedBy(2));
+            Action.anyOf(this);
+            period = period.dividedBy(2);
+        }
+        pass(period);
+        scheduledRun();
+    }
+
+    void nights(int count) {
+        for (int i = 0; i < count; i++) {
+            night();
+        }
+    }
+
+    /** Lets much time pass with few runs. */
+    void longNights(int count) {
+        int period = choices.periodDays;
+        choices.periodDays = LONG_PERIOD_DAYS;
+        nights(count);
+        choices.periodDays = period;
+    }
+
+    private void pass(Duration duration) {
+        time.pass(duration);
+        cluster.work();
+        record();
+    }
+
+    /** Lets the recorder catch up. systemd starts one again that was killed. */
+    void record() {
+        if (isRecorderRunning) {
+            boolean folds = !oneIn(3);
+            Function<Cluster, Optional<Point>> recorder = process -> new FakeRecorder(cluster).catchUp(process, folds);
+            Optional<Point> moment = attempt("record", recorder).flatMap(Function.identity());
+            while (machine.wasKilled()) {
+                check(Effect.ADDS);
+                moment = attempt("record", recorder).flatMap(Function.identity());
+            }
+            model.isRecorderOn |= moment.isPresent();
+            model.check(truth(), Effect.ADDS, moment);
+            if (moment.isPresent()) {
+                cluster.keys().compact();
+            }
+        } else if (oneIn(2)) {
+            cluster.keys().compact();
+        }
+    }
+
+    private void scheduledRun() {
+        machine.monitor.takePings();
+        Optional<Nightly.Result> run = attempt("schedule run", Commands::scheduleRun);
+        assertThat(run.isPresent() || machine.wasKilled())
+                .as("a scheduled run reports its failures in its result")
+                .isTrue();
+        boolean isDone =
+                run.filter(result -> result.exitCode() == ExitCode.DONE).isPresent();
+        boolean hasVolumes = choices.hasVolumes
+                && run.isPresent()
+                && (isDone || faults.stream().allMatch(Fault::leavesRepositoryAlone));
+        check(hasVolumes ? Effect.BACKS_UP_AND_APPLIES_RULES : Effect.APPLIES_RULES);
+        goodRunsInARow = isDone ? goodRunsInARow + 1 : 0;
+        if (run.isEmpty()) {
+            assertThat(machine.monitor.takePings())
+                    .as("guarantee 4: no success ping from a run that is killed")
+                    .noneMatch(FakeMonitor.Ping::isSuccess);
+            return;
+        }
+        faults.stream().filter(fault -> fault.mustBeHeard(this)).forEach(heard::add);
+        heard.removeIf(fault -> !fault.mustBeHeard(this));
+        alarms.checkAfterRun(run.get(), List.copyOf(heard), faults.isEmpty());
+        if (model.damage == Model.Damage.UNNOTICED && machine.monitor.problems().containsKey("damage")) {
+            model.damage = Model.Damage.REPORTED;
+        }
+        if (goodRunsInARow >= 2 && faults.isEmpty()) {
+            model.checkReadSince(time.now().minus(SCRUB_PERIOD).minus(Duration.ofDays(2L * choices.periodDays)));
+        }
+    }
+
+    /** Ends the faults, which the user has repaired. */
+    void endFaults() {
+        faults.clear();
+        heard.clear();
+        suspect.clear();
+    }
+
+    /**
+     * Runs a command and checks the guarantees.
+     *
+     * @return whether it has reported success
+     */
+    boolean step(String name, Effect effect, Predicate<Cluster> command) {
+        boolean isDone = attempt(name, command::test).orElse(false);
+        check(effect == Effect.BACKS_UP_VOLUMES && !isDone ? Effect.ADDS : effect);
+        return isDone;
+    }
+
+    /** As {@link #step}, for a command that succeeds unless there is a fault. */
+    boolean expectSuccess(String name, Effect effect, Predicate<Cluster> command) {
+        boolean isDone = step(name, effect, command);
+        assertThat(isDone || machine.wasKilled() || !faults.isEmpty())
+                .as("%s succeeds without a fault", name)
+                .isTrue();
+        return isDone;
+    }
+
+    void check(Effect effect) {
+        model.check(truth(), effect, Optional.empty());
+        if (!heard.isEmpty() && heard.stream().allMatch(fault -> fault.mustBeHeard(this))) {
+            assertThat(machine.monitor.problems())
+                    .as("guarantee 4: the alarm about %s lasts", heard)
+                    .isNotEmpty();
+        }
+    }
+
+    private Truth truth() {
+        return Truth.of(cluster, choices, time.now(), suspect);
+    }
+
+    /** Returns the result of a command; empty if it has failed or was killed. */
+    private <T> Optional<T> attempt(String name, Function<Cluster, T> command) {
+        double share = random.nextDouble();
+        if (oneIn(KILL_ONE_IN) && hasKills) {
+            machine.killNextAt(1 + (int) (share * calls.getOrDefault(name, 100)));
+        }
+        try {
+            Optional<T> result = machine.run(command);
+            if (machine.wasKilled()) {
+                note("kill", name + " at call " + (1 + (int) (share * calls.getOrDefault(name, 100))));
+            } else {
+                calls.put(name, machine.calls());
+                note(
+                        name,
+                        result.orElseThrow() instanceof Nightly.Result run
+                                ? run.exitCode() + " "
+                                        + machine.monitor.problems().keySet()
+                                : result.get());
+            }
+            return result;
+        } catch (Problem problem) {
+            note(name, "fails: " + problem.in(Locale.ENGLISH));
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        machine.close();
+    }
+}
