@@ -36,6 +36,9 @@ public final class Zstandard {
     /** Only trees of large directories are longer than a chunk, and they compress well. */
     private static final int LARGE = 8 << 20;
 
+    /** Up to this many bytes, a stream costs much more than the document. Every listing reads all snapshots, which are that small. */
+    private static final int SMALL_DOCUMENT = 64 << 10;
+
     private Zstandard() {}
 
     /**
@@ -139,6 +142,19 @@ public final class Zstandard {
 
     /** Decompresses a document of unknown length. */
     static byte[] decompressDocument(byte[] compressed, int offset) throws MalformedException {
+        int length = compressed.length - offset;
+        long plainLength = length > 0 ? Zstd.getFrameContentSize(compressed, offset, length) : 0;
+        if (plainLength <= 0 || plainLength > SMALL_DOCUMENT) {
+            return decompressStream(compressed, offset);
+        }
+        try {
+            return decompress(Arrays.copyOfRange(compressed, offset, compressed.length), (int) plainLength);
+        } catch (MalformedException mayHaveMoreFrames) {
+            return decompressStream(compressed, offset);
+        }
+    }
+
+    private static byte[] decompressStream(byte[] compressed, int offset) throws MalformedException {
         var in = new ByteArrayInputStream(compressed, offset, compressed.length - offset);
         try (var zstd = new ZstdInputStreamNoFinalizer(in)) {
             byte[] plain = zstd.readNBytes(LONGEST_DOCUMENT + 1);

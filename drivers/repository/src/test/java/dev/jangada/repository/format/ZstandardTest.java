@@ -3,6 +3,7 @@ package dev.jangada.repository.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.repository.play.FileTree;
+import java.nio.ByteBuffer;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +15,23 @@ class ZstandardTest {
             byte[] noise = FileTree.noise(new Random(1), length);
             byte[] compressed = Zstandard.compress(noise);
             assertThat(Zstandard.decompress(compressed, length)).isEqualTo(noise);
+        }
+    }
+
+    @Test
+    void aDocumentIsReadWholeWhateverItsSizeAndNumberOfFrames() throws MalformedException {
+        for (int length : new int[] {0, 300, 100_000}) {
+            byte[] noise = FileTree.noise(new Random(1), length);
+            byte[] frame = Zstandard.compress(noise);
+            byte[] twoFrames =
+                    ByteBuffer.allocate(2 * frame.length).put(frame).put(frame).array();
+
+            assertThat(Zstandard.decompressDocument(twoFrames, frame.length)).isEqualTo(noise);
+            assertThat(Zstandard.decompressDocument(twoFrames, 0))
+                    .isEqualTo(ByteBuffer.allocate(2 * length)
+                            .put(noise)
+                            .put(noise)
+                            .array());
         }
     }
 
