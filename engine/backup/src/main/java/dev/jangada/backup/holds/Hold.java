@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Something that newer backups lack, and its last good copy, which retention keeps.
@@ -110,9 +112,10 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     /**
      * The reason, the copy with its size, and the next step, in sentences.
      *
-     * @param acceptCommand the command that accepts this hold
+     * @param commands writes words as a command line for this cluster
      */
-    public LocalizedMessage describe(String acceptCommand) {
+    public LocalizedMessage describe(Function<String[], String> commands) {
+        String acceptCommand = commands.apply(new String[] {"jangada", "backup", "create", "--accept", subject});
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
@@ -125,17 +128,27 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                                 held.source(),
                                 held.time(),
                                 new ByteSize.Argument(held.bytes()),
-                                nextStep(acceptCommand)))
+                                nextStep(commands.apply(restoreWords(held)), acceptCommand)))
                 .orElseGet(() -> LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why()));
     }
 
-    private LocalizedMessage nextStep(String acceptCommand) {
+    private String[] restoreWords(Copy held) {
+        Stream<String> command = hostName()
+                .map(host -> Stream.of("jangada", "hosts", "restore", "--host", host))
+                .orElseGet(() -> isVolume()
+                        ? Stream.of("jangada", "volumes", "restore", subject)
+                        : Stream.of("jangada", "restore"));
+        return Stream.concat(command, Stream.of("--from", held.source())).toArray(String[]::new);
+    }
+
+    private LocalizedMessage nextStep(String restoreCommand, String acceptCommand) {
         if (reason == HoldReason.UNREAD) {
             return LocalizedMessage.of(HoldMessage.FIX_CAUSE);
         }
         if (needsAttention()) {
             return LocalizedMessage.of(
                     isVolume() && reason == HoldReason.SHRUNK ? HoldMessage.CHECK_DISK : HoldMessage.RESTORE_OR_ACCEPT,
+                    restoreCommand,
                     acceptCommand);
         }
         return until().map(end -> LocalizedMessage.of(HoldMessage.EXPIRES, end))

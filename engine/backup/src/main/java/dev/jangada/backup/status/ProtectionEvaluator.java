@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.Protection.Count;
@@ -14,6 +15,7 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.SelectionJson;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +55,9 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
                     Optional.empty());
             return layer == Layer.OBJECTS || row.state() != State.OFF ? row : row.needing(Layer.OBJECTS);
         }
+        if (read.filter(backups -> backups.layers().regular().isEmpty()).isPresent() && isConfigured(layer)) {
+            return Row.of(layer, State.UNKNOWN, Optional.empty());
+        }
         return switch (layer) {
             case OBJECTS -> objects(read.orElseThrow());
             case ETCD ->
@@ -65,7 +70,8 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
                                 .isPresent(),
                         read.orElseThrow().layers().withEtcd().map(Backup::time));
             case HOST_FILES -> hostFiles(read.orElseThrow().layers());
-            case VOLUMES -> volumes(read.orElseThrow().volumes());
+            case VOLUMES ->
+                volumes(read.orElseThrow().volumes(), read.orElseThrow().holds());
             case CONTINUOUS_BACKUP -> recorder(read.orElseThrow());
             case SCHEDULE -> schedule(read.orElseThrow().layers());
             case VERIFICATION ->
@@ -88,6 +94,18 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
                         order.setup().hasTargets(),
                         order.setup().oldestUnsent().filter(_ -> status.has(FindingType.NOTIFICATIONS_UNSENT)));
         };
+    }
+
+    /** Before the first backup, only the settings tell whether it will have a part. */
+    private boolean isConfigured(Layer part) {
+        return (part == Layer.HOST_FILES && status.hosts().isPresent())
+                || (part == Layer.ETCD
+                        && (status.hosts().isPresent() || status.etcd().isPresent()));
+    }
+
+    private boolean lacksEtcd(BackupStatus backups) {
+        return backups.layers().withEtcd().isEmpty()
+                && !(backups.layers().regular().isEmpty() && isConfigured(Layer.ETCD));
     }
 
     private static Row row(Layer layer, boolean isOn, Optional<Instant> last) {
@@ -142,14 +160,17 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
         return total == 0 ? row : row.with(new Count(read, total));
     }
 
-    private Row volumes(Optional<VolumeStatus> volumes) {
+    private Row volumes(Optional<VolumeStatus> volumes, List<Hold> holds) {
         Optional<VolumeStatus.Run> newest = volumes.flatMap(VolumeStatus::newest);
         Set<String> stored = volumes.map(VolumeStatus::stored).orElse(Set.of());
+        // The backup of a volume that has lost its data protects nothing.
+        var covered = new HashSet<>(stored);
+        holds.stream().filter(Hold::needsAttention).map(Hold::subject).forEach(covered::remove);
         Optional<Count> count = status.api()
                 .flatMap(ApiStatus::claims)
-                .map(live -> new Count(live.stream().filter(stored::contains).count(), live.size()))
+                .map(live -> new Count(live.stream().filter(covered::contains).count(), live.size()))
                 .or(() -> newest.map(run -> new Count(
-                        stored.size(),
+                        covered.size(),
                         stored.size()
                                 + run.notCovered()
                                 + volumes.orElseThrow().gaps().size())));
@@ -160,7 +181,7 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
         return count.map(row::with).orElse(row);
     }
 
-    private static Row recorder(BackupStatus backups) {
+    private Row recorder(BackupStatus backups) {
         boolean isOn = backups.layers().isRecorderExpected();
         Row row = row(
                 Layer.CONTINUOUS_BACKUP,
@@ -168,7 +189,7 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
                 backups.recorder()
                         .filter(_ -> isOn)
                         .map(recorder -> recorder.storedUpTo().time()));
-        return isOn || backups.layers().withEtcd().isPresent() ? row : row.needing(Layer.ETCD);
+        return isOn || !lacksEtcd(backups) ? row : row.needing(Layer.ETCD);
     }
 
     private Row schedule(StoredLayers stored) {
@@ -188,7 +209,7 @@ record ProtectionEvaluator(StatusRequest order, ClusterStatus status, StatusProb
         if (row.state() != State.OFF) {
             return row;
         }
-        if (backups.layers().withEtcd().isEmpty()) {
+        if (lacksEtcd(backups)) {
             return row.needing(Layer.ETCD);
         }
         return order.setup().hasDrillPlace() ? row : row.needing(Layer.HOST_FILES);

@@ -292,7 +292,7 @@ final class StatusEvaluator {
             case Hold.CLOCK -> FindingType.CLOCK_HELD;
             default -> hold.isVolume() ? FindingType.VOLUME_HELD : FindingType.HOST_FILES_HELD;
         };
-        add(type, hold.describe(next("create", "--accept", hold.subject())));
+        add(type, hold.describe(order.next()::line));
     }
 
     /** Reports wrong clocks, because they hide missing backups. */

@@ -26,6 +26,7 @@ import dev.jangada.kube.model.PartialObjects;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
@@ -400,12 +401,13 @@ final class BackupHoldsTest {
         assertThat(Hold.among(
                         List.of(hold.tag(), Backup.HOLD_PREFIX + "new-reason;;;;x", Backup.HOLD_PREFIX + "shrunk")))
                 .containsExactly(hold);
-        assertThat(hold.describe("ACCEPT").in(Locale.ENGLISH))
+        LocalizedMessage text = hold.describe(words -> String.join(" ", words));
+        assertThat(text.in(Locale.ENGLISH))
                 .contains(
                         "less than a tenth of volume shop/data is left",
-                        "backup:@2026-03-02T02:00:01Z",
                         "2.5 MB",
-                        "ACCEPT");
-        assertThat(hold.describe("ACCEPT").in(Locale.of("pt", "BR"))).contains("2,5 MB");
+                        "jangada volumes restore shop/data --from backup:@2026-03-02T02:00:01Z",
+                        "jangada backup create --accept shop/data");
+        assertThat(text.in(Locale.of("pt", "BR"))).contains("2,5 MB");
     }
 }

@@ -52,12 +52,7 @@ public final class Holds {
 
     /** The reason for a hold, its copy with the size, and the next step. */
     public static LocalizedMessage describe(Hold hold, CommandHints hints) {
-        return hold.describe(acceptCommand(hold, hints));
-    }
-
-    /** The command that ends a hold. */
-    public static String acceptCommand(Hold hold, CommandHints hints) {
-        return hints.command("jangada", "backup", "create", "--accept", hold.subject());
+        return hold.describe(hints::command);
     }
 
     /**

@@ -115,11 +115,11 @@ final class SourceData implements VolumeBackups {
                 .filter(name -> options.isPresent() && options.get().selection().wantsNamespace(name.namespace()))
                 .forEach(name -> notes.add(
                         Reason.of(RestoreMessage.BECAUSE, volumes.missing(name).localized())));
-        volumes.damage(entries.stream()
+        volumes.warnings(entries.stream()
                         .filter(PlanEntry::writesData)
                         .flatMap(entry -> backup(entry.source()).stream())
                         .toList())
-                .forEach(damage -> notes.add(Reason.of(RestoreMessage.BECAUSE, damage.localized())));
+                .forEach(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
         entries.stream()
                 .filter(entry -> entry.has(PlannedData.Use.KEPT))
                 .limit(MAX_COMMANDS)

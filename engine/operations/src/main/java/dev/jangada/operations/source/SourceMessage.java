@@ -41,5 +41,6 @@ public enum SourceMessage implements Message {
     VOLUME_DATA_MISSING,
     VOLUME_DATA_DAMAGED,
     INTACT_VOLUME_DATA,
-    NO_INTACT_VOLUME_DATA
+    NO_INTACT_VOLUME_DATA,
+    VOLUME_DATA_HELD
 }

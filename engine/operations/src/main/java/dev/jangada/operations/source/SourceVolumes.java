@@ -2,12 +2,14 @@ package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -17,11 +19,13 @@ import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
+import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +150,7 @@ public record SourceVolumes(
                     newest.time().truncatedTo(ChronoUnit.SECONDS),
                     sourceOf(newest).toString()));
         }
-        damage(List.of(found)).forEach(warn);
+        warnings(List.of(found)).forEach(warn);
         return found;
     }
 
@@ -168,17 +172,32 @@ public record SourceVolumes(
                 alternative(name, OpenDamage.read(repository)));
     }
 
-    /** A warning for each of some volume backups that is known to be damaged. The rest of its files can still be read. */
-    public List<Problem> damage(Collection<VolumeBackup> volumes) {
+    /** Warns about volume backups that are known to be damaged or to lack data, and names a better copy. */
+    public List<Problem> warnings(Collection<VolumeBackup> volumes) {
         OpenDamage known = OpenDamage.read(repository);
-        return volumes.stream()
-                .filter(volume -> known.has(LossKind.VOLUME_BACKUP, volume.id()))
-                .map(volume -> new Problem(
+        var holds = new VolumeHolds(catalog.all(), List.of());
+        var warnings = new ArrayList<Problem>();
+        for (VolumeBackup volume : volumes) {
+            if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
+                warnings.add(new Problem(
                         ExitCode.DONE,
                         SourceMessage.VOLUME_DATA_DAMAGED,
                         volume.name().toString(),
-                        alternative(volume.name(), known)))
-                .toList();
+                        alternative(volume.name(), known)));
+            }
+            volume.lineage().holds().stream()
+                    .filter(Hold::needsAttention)
+                    .forEach(hold -> holds.copy(hold)
+                            .ifPresent(good -> warnings.add(new Problem(
+                                    ExitCode.DONE,
+                                    SourceMessage.VOLUME_DATA_HELD,
+                                    hold.why(),
+                                    good.time(),
+                                    new ByteSize.Argument(hold.bytes()),
+                                    good.name().toString(),
+                                    sourceOf(good).toString()))));
+        }
+        return warnings;
     }
 
     /** Names the newest intact data of a volume, preferably from before the source. */

@@ -12,6 +12,9 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.volumes.store.Consistency;
@@ -27,6 +30,7 @@ import dev.jangada.volumes.store.VolumeWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -145,6 +149,33 @@ final class VolumeHoldsTest {
         backUp(DATA);
         assertThat(holds()).isEmpty();
         assertThat(nights.volumes()).containsExactly("data@102");
+    }
+
+    @Test
+    void readingAnEmptiedVolumeNamesTheHeldCopyAndThatNameWorks() {
+        backUp(DATA);
+        backUp(Map.of());
+        var volume = new VolumeName("shop", name);
+        var warnings = new ArrayList<Problem>();
+        SourceName latest = SourceName.StoredBackup.LATEST;
+        var _ = SourceVolumes.find(nights.cluster().moments(), nights.repository(), latest)
+                .require(volume, latest, warnings::add);
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("less than a tenth", "jangada volumes restore shop/data --from backup:@");
+
+        SourceName held = SourceName.parse(Holds.list(nights.repository(), CLUSTER)
+                .getFirst()
+                .copy()
+                .orElseThrow()
+                .source());
+        assertThat(SourceVolumes.find(nights.cluster().moments(), nights.repository(), held)
+                        .require(volume, held, warnings::add)
+                        .summary()
+                        .files())
+                .isEqualTo(DATA.size());
+        assertThat(warnings).hasSize(1);
     }
 
     @Test

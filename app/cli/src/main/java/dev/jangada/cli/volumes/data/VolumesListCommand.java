@@ -85,6 +85,9 @@ public final class VolumesListCommand implements Callable<Integer> {
                 text(found, backups);
                 run.ifPresent(this::notes);
             }
+            if (claim == null) {
+                volumes.warnings(found).forEach(jangada.terminal()::warn);
+            }
         }
         return ExitCode.DONE.code();
     }
