@@ -78,8 +78,14 @@ final class RepositoryCheckCommand implements Callable<Integer> {
                     .run(packs, new ProgressLine(terminal, progress));
         }
         ObjectNode json = Json.object().put("formatVersion", 1);
-        report(result.outer(), VolumeCatalog.EMPTY, json);
-        result.volumes().ifPresent(part -> report(part, result.volumeBackups(), json.putObject("volumes")));
+        if (output.isJson()) {
+            json(result.outer().location(), result.outer().report(), VolumeCatalog.EMPTY, json);
+            result.volumes()
+                    .ifPresent(part ->
+                            json(part.location(), part.report(), result.volumeBackups(), json.putObject("volumes")));
+        } else {
+            text(result);
+        }
         result.warnings().forEach(terminal::warn);
         MissingVolumes missing = result.missing();
         missing.problem(result.outer().location()).ifPresent(terminal::warn);
@@ -96,13 +102,17 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();
     }
 
-    /** Prints the result of one repository, or adds it to the JSON. */
-    private void report(CheckRepository.Part part, VolumeCatalog volumes, ObjectNode json) {
-        if (output.isJson()) {
-            json(part.location(), part.report(), volumes, json);
+    /** The word "intact" must not come first if the volume data is damaged or missing. */
+    private void text(CheckRepository.Result result) {
+        if (result.outer().report().isIntact() && !result.isIntact()) {
+            jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VOLUMES);
+            jangada.terminal().out().flush();
         } else {
-            text(part.location(), part.report(), volumes);
+            text(result.outer().location(), result.outer().report(), VolumeCatalog.EMPTY);
         }
+        result.volumes()
+                .filter(part -> !part.report().isIntact() || result.missing().isEmpty())
+                .ifPresent(part -> text(part.location(), part.report(), result.volumeBackups()));
     }
 
     private PackSelection packs() {

@@ -72,5 +72,6 @@ public enum RepositoryCommandMessage implements Message {
     INIT_KEEP,
     INIT_KEEP_GENERATED,
     KEY_PASSPHRASE,
-    CHECK_HEALED
+    CHECK_HEALED,
+    CHECK_ONLY_VOLUMES
 }

@@ -60,7 +60,18 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
                         .map(VolumeRun.Stored::summary)
                         .filter(volume -> volume.method() != VolumeMethod.DUMP)
                         .forEach(volume -> stored.add(volume.name().toString()));
-                if (entry.isFull()) {
+                if (entry.isFull() && entry.volumes() == 0 && entry.gaps() > 0) {
+                    // A run in which every volume failed does not make the data any newer.
+                    newest = entries.reversed().stream()
+                            .filter(earlier -> earlier.isFull() && earlier.volumes() > 0)
+                            .findFirst()
+                            .map(earlier -> new VolumeStatus.Run(
+                                    earlier.time(),
+                                    earlier.volumes(),
+                                    0,
+                                    earlier.bytes(),
+                                    run.notCovered().size()));
+                } else if (entry.isFull()) {
                     newest = Optional.of(new VolumeStatus.Run(
                             run.started(),
                             run.pvcs(),
