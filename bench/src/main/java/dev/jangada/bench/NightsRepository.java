@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
@@ -43,7 +44,7 @@ import java.util.stream.Stream;
 
 /**
  * A repository after many nights, each with a verified backup and a backup of every volume. Nothing changes, so the nights share their data, and
- * only the newest is written in full. It is made once, and later runs find it among the {@link Fillings}.
+ * only one is written in full: the others repeat its snapshot documents. It is made once, and later runs find it among the {@link Fillings}.
  *
  * @param folder where it is kept
  */
@@ -95,10 +96,12 @@ record NightsRepository(Path folder) {
                     repository.nested().orElseThrow().snapshots().all();
             EncryptedFiles outer = files(repository(), passphrase);
             EncryptedFiles inner = files(repository().resolve("volumes"), passphrase);
-            finishNight(repository, newest, stored);
-            for (int night = 1; night < nights; night++) {
-                Duration age = Duration.ofDays(night);
-                Snapshot earlier = moved(newest.snapshot(), age, tag -> tag);
+            var _ = repository.nested().orElseThrow().forget(documents.keySet());
+            var _ = repository.forget(List.of(newest.id()));
+            for (int night = 1; night <= nights; night++) {
+                Duration age = Duration.ofDays(nights - night);
+                UnaryOperator<String> numbered = numbered(night);
+                Snapshot earlier = moved(newest.snapshot(), age, numbered);
                 var backup = new Backup(outer.save(FileKind.SNAPSHOT, earlier.bytes()), earlier);
                 finishNight(
                         repository,
@@ -110,7 +113,8 @@ record NightsRepository(Path folder) {
                                     Snapshot document = moved(
                                             Objects.requireNonNull(documents.get(volume.snapshot())),
                                             age,
-                                            tag -> tag.replace(
+                                            tag -> numbered.apply(tag)
+                                                    .replace(
                                                             newest.id().toString(),
                                                             backup.id().toString())
                                                     .replace(
@@ -137,6 +141,10 @@ record NightsRepository(Path folder) {
                             .decryptKey(passphrase)
                             .orElseThrow());
         }
+    }
+
+    private static UnaryOperator<String> numbered(int night) {
+        return tag -> tag.equals(NumberTag.SEQUENCE.of(1)) ? NumberTag.SEQUENCE.of(night) : tag;
     }
 
     private static Snapshot moved(Snapshot snapshot, Duration back, UnaryOperator<String> tags) {
