@@ -84,6 +84,14 @@ public final class Holds {
         if (!volumes.isEmpty()) {
             store.runs().accept(name, volumes, cluster.tool()).ifPresent(cluster.notices()::warn);
         }
+        open.stream()
+                .filter(hold -> accepted.contains(hold.subject()))
+                .map(hold -> LocalizedMessage.of(HoldsMessage.ACCEPTING, hold.why()))
+                .distinct()
+                .forEach(text -> cluster.notices().announce(new Problem(null, ExitCode.DONE, text)));
+        if (accepted.isEmpty()) {
+            cluster.notices().announce(new Problem(ExitCode.DONE, HoldsMessage.NOTHING_HELD));
+        }
         return accepted;
     }
 }

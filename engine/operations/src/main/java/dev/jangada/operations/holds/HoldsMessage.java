@@ -3,5 +3,7 @@ package dev.jangada.operations.holds;
 import dev.jangada.problem.Message;
 
 enum HoldsMessage implements Message {
-    NO_SUCH_HOLD
+    NO_SUCH_HOLD,
+    ACCEPTING,
+    NOTHING_HELD
 }
