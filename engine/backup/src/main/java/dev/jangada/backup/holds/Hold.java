@@ -116,6 +116,8 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
      */
     public LocalizedMessage describe(Function<String[], String> commands) {
         String acceptCommand = commands.apply(new String[] {"jangada", "backup", "create", "--accept", subject});
+        LocalizedMessage fixCause = LocalizedMessage.of(
+                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", "latest"}));
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
@@ -128,8 +130,10 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                                 held.source(),
                                 held.time(),
                                 new ByteSize.Argument(held.bytes()),
-                                nextStep(commands.apply(restoreWords(held)), acceptCommand)))
-                .orElseGet(() -> LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why()));
+                                reason == HoldReason.UNREAD
+                                        ? fixCause
+                                        : nextStep(commands.apply(restoreWords(held)), acceptCommand)))
+                .orElseGet(() -> LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why(), fixCause));
     }
 
     private String[] restoreWords(Copy held) {
@@ -142,9 +146,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     }
 
     private LocalizedMessage nextStep(String restoreCommand, String acceptCommand) {
-        if (reason == HoldReason.UNREAD) {
-            return LocalizedMessage.of(HoldMessage.FIX_CAUSE);
-        }
+
         if (needsAttention()) {
             return LocalizedMessage.of(
                     isVolume() && reason == HoldReason.SHRUNK ? HoldMessage.CHECK_DISK : HoldMessage.RESTORE_OR_ACCEPT,
