@@ -185,13 +185,19 @@ public final class Repository implements AutoCloseable {
             return;
         }
         try {
-            if (!RepositoryConfig.decrypt(direct.load(Handle.CONFIG), unlocked.key())
-                    .id()
-                    .equals(configuration().id())) {
+            if (!storedConfiguration().id().equals(configuration().id())) {
                 throw new Problem(ExitCode.FAILED, RepositoryMessage.REPOSITORY_REPLACED, location());
             }
         } catch (MissingFileException | MalformedException e) {
             throw new Problem(e, ExitCode.FAILED, RepositoryMessage.REPOSITORY_REPLACED, location());
+        }
+    }
+
+    private RepositoryConfig storedConfiguration() throws MalformedException {
+        try {
+            return RepositoryConfig.decrypt(direct.load(Handle.CONFIG), unlocked.key());
+        } catch (MalformedException maybeOnlyInTransit) {
+            return RepositoryConfig.decrypt(direct.load(Handle.CONFIG), unlocked.key());
         }
     }
 
