@@ -3,6 +3,7 @@ package dev.jangada.backup.holds;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.kube.model.SelectionJson;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,6 +38,9 @@ record ObjectCount(BackupHolds earlier, OpenHolds holds) {
      */
     long judge(BackupManifest manifest, OptionalLong stored) {
         long count = of(manifest);
+        holds.find(Hold.OBJECTS, HoldReason.OMITTED)
+                .filter(hold -> manifest.bytes() * BackupJudge.RETURN_FACTOR >= hold.bytes())
+                .ifPresent(_ -> holds.close(Hold.OBJECTS, HoldReason.OMITTED));
         if (holds.find(Hold.OBJECTS, HoldReason.SHRUNK).isPresent()) {
             if (count * BackupJudge.RETURN_FACTOR < stored.orElse(0)) {
                 return stored.orElseThrow();
@@ -54,6 +58,12 @@ record ObjectCount(BackupHolds earlier, OpenHolds holds) {
         BackupManifest before = earlier.manifest(last).orElseThrow();
         long usual = stored.orElse(of(before));
         Hold.Copy copy = Hold.Copy.in(last, before.bytes());
+        if (count * BackupJudge.LOSS_FACTOR < of(before)
+                && !SelectionJson.of(manifest.selection()).equals(SelectionJson.of(before.selection()))) {
+            // The user has narrowed the selection, which is like switching a part off.
+            holds.open(Hold.OBJECTS, HoldReason.OMITTED, Optional.of(copy));
+            return count;
+        }
         if (count * BackupJudge.LOSS_FACTOR < usual) {
             holds.open(Hold.OBJECTS, HoldReason.SHRUNK, Optional.of(copy));
             return of(before);

@@ -21,6 +21,7 @@ import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.kube.model.Gap;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.PartialObjects;
 import dev.jangada.kube.model.ResourceKind;
@@ -64,6 +65,7 @@ final class BackupHoldsTest {
     private int today = -1;
     private long objects = 1000;
     private boolean withEtcd = true;
+    private Selection selection = Selection.ALL;
     private boolean isJudged = true;
     /** The size of each host's files; zero if it cannot be read. */
     private Map<String, Integer> hosts = Map.of("a", 5000, "b", 5000);
@@ -182,7 +184,7 @@ final class BackupHoldsTest {
                 night(today),
                 night(today),
                 Duration.ZERO,
-                Selection.ALL,
+                selection,
                 etcd,
                 Optional.empty(),
                 new HostFilesSummary(read, Optional.empty(), List.of()),
@@ -301,6 +303,19 @@ final class BackupHoldsTest {
         assertThat(open()).containsExactly("objects shrunk 0");
         assertThat(new HeldBackups(holds(), policy).keepChangesSince(night(87))).isEqualTo(night(-14));
         objects = 500;
+        nights(1);
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aNarrowerSelectionIsHeldQuietlyUntilItIsWidenedAgain() {
+        nights(1);
+        selection = Selection.ALL.withNamespaces(List.of(Glob.of("shop")), List.of());
+        objects = 10;
+        nights(100);
+        assertThat(open()).containsExactly("objects omitted 0");
+        selection = Selection.ALL;
+        objects = 1000;
         nights(1);
         assertThat(open()).isEmpty();
     }
