@@ -54,8 +54,7 @@ enum Action {
         @Override
         void run(Simulation life) {
             if (life.model.second.backups.size() > MAX_COPIED_BACKUPS) {
-                life.machine.secondDisk = life.machine.newRepository("second");
-                life.model.second = new Ledger(life.machine.secondDisk);
+                life.model.replaceSecond();
             }
             life.expectSuccess(
                     "backup copy", Effect.ADDS, cluster -> Commands.copy(cluster, life.machine.secondDisk.path));

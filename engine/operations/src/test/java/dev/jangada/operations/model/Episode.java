@@ -107,7 +107,7 @@ record Episode(String name, Consumer<Simulation> story) {
             life.model.damage = Model.Damage.NONE;
         } else {
             life.note("give up repository", "");
-            replaceRepository(life);
+            life.model.replaceFirst();
         }
     }
 
@@ -198,16 +198,9 @@ record Episode(String name, Consumer<Simulation> story) {
     }
 
     private static void replacedRepository(Simulation life) {
-        replaceRepository(life);
+        life.model.replaceFirst();
         assertThat(life.alarms.status().verdict())
                 .as("guarantee 4: status of a replaced repository")
                 .isNotEqualTo(OverallStatus.OK);
-    }
-
-    private static void replaceRepository(Simulation life) {
-        life.machine.disk = life.machine.newRepository("repository");
-        life.model.first = new Ledger(life.machine.disk);
-        life.model.lastGood = new LastGoodCopies();
-        life.model.damage = Model.Damage.NONE;
     }
 }

@@ -73,7 +73,8 @@ record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCa
 
     @Override
     public byte[] load(Handle handle) {
-        return read(file(handle), 0, file(handle).bytes.length);
+        FakeDisk.File file = file(handle);
+        return read(file, 0, file.bytes.length);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +71,13 @@ final class FakeDisk {
 
     synchronized List<File> list(String directory, FileKind kind) {
         String prefix = directory + kind.directory();
-        return files.entrySet().stream()
-                .filter(file -> file.getKey().startsWith(prefix))
-                .map(Map.Entry::getValue)
-                .toList();
+        var listed = new ArrayList<File>();
+        files.forEach((name, file) -> {
+            if (file.handle.kind() == kind && name.startsWith(prefix)) {
+                listed.add(file);
+            }
+        });
+        return listed;
     }
 
     synchronized void save(String name, File file) {

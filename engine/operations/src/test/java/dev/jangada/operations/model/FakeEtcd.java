@@ -15,10 +15,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.hc.core5.http2.hpack.HPackDecoder;
 import org.apache.hc.core5.http2.hpack.HPackException;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the status and snapshots of a {@link FakeKeys} over gRPC, as a single member that is compacted at its newest revision. */
 final class FakeEtcd implements FakeServer.Protocol {
@@ -33,6 +33,10 @@ final class FakeEtcd implements FakeServer.Protocol {
     private final FakeCluster cluster;
     private final Path temporary;
     private final Supplier<String> url;
+    private @Nullable Database written;
+
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Database(long clusterId, long revision, byte[] snapshot, long hash) {}
 
     FakeEtcd(FakeCluster cluster, Path temporary, Supplier<String> url) {
         this.url = url;
@@ -128,19 +132,20 @@ final class FakeEtcd implements FakeServer.Protocol {
             case "MemberList" ->
                 response.message(
                         2, new ProtoWriter().number(1, MEMBER).text(2, "etcd").text(4, url.get()));
-            case "Snapshot" -> response.bytes(3, withDatabase(keys, FakeEtcd::snapshot));
-            case "HashKV" ->
-                response.number(
-                                2,
-                                withDatabase(
-                                        keys,
-                                        file -> Mvcc.of(file).hashKv(revision).hash()))
-                        .number(3, revision);
+            case "Snapshot" -> response.bytes(3, database(keys).snapshot());
+            case "HashKV" -> response.number(2, database(keys).hash()).number(3, revision);
             default -> response;
         };
     }
 
-    private <T> T withDatabase(FakeKeys keys, Function<BoltFile, T> reader) {
+    private synchronized Database database(FakeKeys keys) {
+        if (written == null || written.clusterId() != keys.clusterId() || written.revision() != keys.revision()) {
+            written = write(keys);
+        }
+        return written;
+    }
+
+    private Database write(FakeKeys keys) {
         try (BoltWriter writer = BoltWriter.unnamed(temporary, "fake")) {
             writer.bucket("key");
             keys.live().values().stream()
@@ -152,7 +157,11 @@ final class FakeEtcd implements FakeServer.Protocol {
             writer.put("finishedCompactRev".getBytes(StandardCharsets.US_ASCII), compacted);
             writer.put("scheduledCompactRev".getBytes(StandardCharsets.US_ASCII), compacted);
             try (BoltFile file = writer.read()) {
-                return reader.apply(file);
+                return new Database(
+                        keys.clusterId(),
+                        keys.revision(),
+                        snapshot(file),
+                        Mvcc.of(file).hashKv(keys.revision()).hash());
             }
         }
     }

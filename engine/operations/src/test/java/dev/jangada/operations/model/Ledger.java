@@ -42,9 +42,12 @@ final class Ledger {
 
     private final Set<Promise> restored = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Id, Map<String, String>> knownVolumes = new HashMap<>();
+    private final Set<Id> misdated;
     private int losses;
 
-    Ledger(FakeDisk disk) {
+    /** @param misdated the backups that were made with a wrong clock */
+    Ledger(FakeDisk disk, Set<Id> misdated) {
+        this.misdated = misdated;
         this.disk = disk;
     }
 
@@ -138,7 +141,16 @@ final class Ledger {
         moments.values().forEach(restored::remove);
     }
 
-    private static List<String> otherVolumes(Restorer restorer, Promise promise, AsOf asOf) {
+    private List<String> otherVolumes(Restorer restorer, Promise promise, AsOf asOf) {
+        // A limit of the guarantee: data that is not a backup's own is found by its date, even if that is wrong.
+        promise.volumes()
+                .keySet()
+                .removeIf(volume -> restorer.find(volume, asOf)
+                        .filter(found -> !(asOf instanceof AsOf.OfBackup(Backup backup)
+                                && found.origin().belongsTo(backup)))
+                        .flatMap(found -> found.origin().backup())
+                        .filter(misdated::contains)
+                        .isPresent());
         return promise.volumes().entrySet().stream()
                 .filter(volume -> !restorer.files(volume.getKey(), asOf).equals(Optional.of(volume.getValue())))
                 .map(volume -> "other data of " + volume.getKey())

@@ -63,6 +63,7 @@ final class Model {
     /** The backups that the user is removing. */
     final Set<Id> named = new HashSet<>();
 
+    private final Set<Id> misdated = new HashSet<>();
     private final Machine machine;
     private final Random random;
     private final RetentionBounds bounds;
@@ -71,8 +72,21 @@ final class Model {
         this.machine = machine;
         this.random = random;
         this.bounds = new RetentionBounds(machine.choices);
-        this.first = new Ledger(machine.disk);
-        this.second = new Ledger(machine.secondDisk);
+        this.first = new Ledger(machine.disk, misdated);
+        this.second = new Ledger(machine.secondDisk, misdated);
+    }
+
+    /** Puts an empty repository in the place of the first one. */
+    void replaceFirst() {
+        machine.disk = machine.newRepository("repository");
+        first = new Ledger(machine.disk, misdated);
+        lastGood = new LastGoodCopies();
+        damage = Damage.NONE;
+    }
+
+    void replaceSecond() {
+        machine.secondDisk = machine.newRepository("second");
+        second = new Ledger(machine.secondDisk, misdated);
     }
 
     /**
@@ -121,6 +135,9 @@ final class Model {
                 .as("guarantee 1 and 5: %s restores the files that %s had", name, volume)
                 .isTrue());
         first.backups.put(backup.original(), promise);
+        if (now.suspect().contains("clock")) {
+            misdated.add(backup.original());
+        }
         lastGood.add(backup.original(), promise, own);
         return promise;
     }

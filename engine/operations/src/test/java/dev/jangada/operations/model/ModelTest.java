@@ -39,6 +39,8 @@ class ModelTest {
     @TempDir(factory = InMemory.class)
     Path folder;
 
+    private volatile boolean hasFailed;
+
     /** Two lives share the episodes, so that each is played once. */
     @Test
     void theGuaranteesHoldInEveryEpisode() {
@@ -50,7 +52,7 @@ class ModelTest {
                         FIRST_SEED + number,
                         FIRST_SEED,
                         life -> (number == 0 ? episodes.subList(0, half) : episodes.subList(half, episodes.size()))
-                                .forEach(episode -> episode.play(life))));
+                                .stream().takeWhile(_ -> !hasFailed).forEach(episode -> episode.play(life))));
     }
 
     /** {@code -Djangada.model.episodes=REGEX} selects some, which gives the shortest history of a failure. */
@@ -82,7 +84,7 @@ class ModelTest {
                             deck.addAll(shuffled(life.random));
                         }
                         life.choices.periodDays =
-                                life.anyOf(List.of(1, 3, Simulation.LONG_PERIOD_DAYS, Simulation.LONG_PERIOD_DAYS));
+                                life.oneIn(4) ? life.random.nextInt(1, 4) : Simulation.LONG_PERIOD_DAYS;
                         deck.remove().play(life);
                     }
                 }));
@@ -107,7 +109,7 @@ class ModelTest {
                 + outcomes.stream().mapToLong(outcome -> outcome.age().toDays()).sum() + ", " + counts);
         List<String> failures =
                 outcomes.stream().flatMap(outcome -> outcome.failure().stream()).toList();
-        failures.forEach(System.out::println);
+
         assertThat(failures.stream().map(failure -> failure.lines().findFirst().orElseThrow()))
                 .as("failed lives; their histories are in the output")
                 .isEmpty();
@@ -119,6 +121,8 @@ class ModelTest {
             try {
                 life.nights(2);
                 story.accept(life);
+                System.out.println(
+                        "Seed " + seed + " has lived for " + life.age().toDays() + " days.");
                 return new Outcome(life.age(), life.counts, Optional.empty());
             } catch (AssertionError | RuntimeException e) {
                 var trace = new StringWriter();
@@ -126,6 +130,8 @@ class ModelTest {
                 String failure = "-Djangada.seed=" + property + " fails after:\n" + life.history() + "\nNotified: "
                         + life.machine.monitor.problems().toString().replace('\n', ' ') + "\n"
                         + (e instanceof AssertionError ? e.getMessage() : trace);
+                hasFailed = true;
+                System.out.println(failure);
                 return new Outcome(life.age(), life.counts, Optional.of(failure));
             }
         } catch (IOException e) {

@@ -149,7 +149,11 @@ final class Restorer implements AutoCloseable {
 
     /** The files that a restore of a PVC gives; empty if there is no backup of it. */
     Optional<Map<String, String>> files(String volume, AsOf asOf) {
-        return volumes().find(VolumeName.parse(volume).orElseThrow(), asOf).map(this::files);
+        return find(volume, asOf).map(this::files);
+    }
+
+    Optional<VolumeBackup> find(String volume, AsOf asOf) {
+        return volumes().find(VolumeName.parse(volume).orElseThrow(), asOf);
     }
 
     Map<String, String> files(VolumeBackup backup) {
