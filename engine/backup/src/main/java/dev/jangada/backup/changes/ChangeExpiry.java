@@ -64,6 +64,10 @@ public record ChangeExpiry(
         Optional<Id> held = Optional.empty();
         for (Timeline timeline : log.timelines()) {
             Optional<Point> cut = Optional.empty();
+            // Times of a clock that was ahead would keep a timeline, and all volume data up to its end, until they
+            // come.
+            boolean isOver =
+                    timeline.last().time().isAfter(log.clock().instant()) && log.wasReplacedBefore(timeline, keepSince);
             for (Span span : timeline.spans()) {
                 var end = new Point(timeline.id(), span.last(), span.until());
                 if (last.equals(Optional.of(end))) {
@@ -77,7 +81,7 @@ public record ChangeExpiry(
                     // A cut at a later span would remove this one too.
                     break;
                 }
-                if (span.until().isBefore(keepSince)) {
+                if (isOver || span.until().isBefore(keepSince)) {
                     cut = Optional.of(end);
                     continue;
                 }

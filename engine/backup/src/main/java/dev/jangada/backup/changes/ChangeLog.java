@@ -37,6 +37,10 @@ public final class ChangeLog {
     private final Catalog catalog;
     private final String cluster;
     private final List<Timeline> timelines = new ArrayList<>();
+
+    /** Also of the timelines that have expired, because what they have replaced must not become live again. */
+    private final List<TimelineHeader> headers = new ArrayList<>();
+
     private final List<Problem> warnings = new ArrayList<>();
     private final BaseBackups bases;
 
@@ -47,6 +51,7 @@ public final class ChangeLog {
         var entries = new HashMap<>(catalog.folded().index().timelines());
         catalog.unfolded().values().forEach(files -> addRecent(files, entries));
         entries.replaceAll((timeline, entry) -> withLastNotes(entry));
+        entries.values().forEach(entry -> headers.add(entry.header()));
         entries.values().stream()
                 .filter(entry -> !entry.spans().isEmpty())
                 .map(entry -> new Timeline(entry.header(), entry.spans()))
@@ -182,7 +187,7 @@ public final class ChangeLog {
     /** Returns the timeline that was recorded last; empty if nothing was recorded. */
     public Optional<Timeline> live() {
         return timelines.stream()
-                .filter(timeline -> timelines.stream().noneMatch(other -> other.replaces(timeline)))
+                .filter(timeline -> headers.stream().noneMatch(timeline::isReplacedBy))
                 .max(Comparator.comparing(timeline -> timeline.last().time()));
     }
 
@@ -211,6 +216,15 @@ public final class ChangeLog {
             }
         }
         return Optional.ofNullable(best);
+    }
+
+    /** Whether the recorder left a timeline for one that began before a time, or has expired already. */
+    boolean wasReplacedBefore(Timeline timeline, Instant time) {
+        return headers.stream()
+                .filter(timeline::isReplacedBy)
+                .anyMatch(next -> timeline(next.id())
+                        .map(later -> later.first().time().isBefore(time))
+                        .orElse(true));
     }
 
     Point at(String timeline, Span span, Instant time) {

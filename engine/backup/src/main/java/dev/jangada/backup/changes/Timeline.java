@@ -74,9 +74,12 @@ public final class Timeline {
 
     /** Whether the recorder left that timeline for this one, and nothing was added to it afterwards. */
     boolean replaces(Timeline other) {
-        return header.replaces()
-                .filter(end -> end.timeline().equals(other.id())
-                        && !other.last().time().isAfter(end.time()))
+        return other.isReplacedBy(header);
+    }
+
+    boolean isReplacedBy(TimelineHeader later) {
+        return later.replaces()
+                .filter(end -> end.timeline().equals(id()) && !last().time().isAfter(end.time()))
                 .isPresent();
     }
 

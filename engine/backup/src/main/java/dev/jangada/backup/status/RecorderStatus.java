@@ -9,6 +9,7 @@ import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.record.RecorderState;
 import dev.jangada.problem.Problem;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,9 @@ public record RecorderStatus(
      * @param reason a stable code: that of a {@link ChangeGap}, or {@code new-timeline}
      */
     public record Gap(Instant from, Instant until, String reason) {}
+
+    /** How far the recorder's clock may be ahead of the reader's. */
+    private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(1);
 
     public RecorderStatus {
         gaps = List.copyOf(gaps);
@@ -86,8 +90,12 @@ public record RecorderStatus(
                 .orElse("new-timeline");
     }
 
-    /** Whether the stored changes end too long ago for a working recorder. */
+    /**
+     * Whether the stored changes end too long ago for a working recorder, or in the future. A recorder that runs begins a new timeline
+     * when its clock is set back, and a dead one must not look healthy until that time comes.
+     */
     public boolean isBehind(Instant now) {
-        return storedUpTo.time().isBefore(now.minus(RecorderState.MAX_DELAY));
+        return storedUpTo.time().isAfter(now.plus(MAX_CLOCK_LEAD))
+                || storedUpTo.time().isBefore(now.minus(RecorderState.MAX_DELAY));
     }
 }

@@ -207,13 +207,46 @@ class ChangeLogTest {
     @Test
     void aTimelineThatLeapsForwardDoesNotHideTheTimesOfThePreviousOne() {
         recording.files(4);
-        Instant behind = timeOf(0).minus(Duration.ofDays(400));
-        String next = recording.writer.begin(Recording.ETCD, 9, behind);
-        recording.writer.confirm(timeOf(100));
+        recording.writer.confirm(timeOf(200));
+        String next = recording.writer.begin(Recording.ETCD, 9, timeOf(1));
+        recording.writer.confirm(timeOf(300));
         recording.writer.flush();
 
-        assertThat(recording.log().at(timeOf(3))).contains(point(3));
-        assertThat(recording.log().at(timeOf(50))).contains(new Point(next, 9, behind));
+        assertThat(recording.log().at(timeOf(150))).contains(point(4));
+        assertThat(recording.log().at(timeOf(250))).contains(new Point(next, 9, timeOf(1)));
+    }
+
+    @Test
+    void aTimelineOfTheFutureExpiresByTheStartOfItsSuccessor() {
+        recording.writer.confirm(Instant.now().plus(Duration.ofDays(400)));
+        String next = recording.writer.begin(Recording.ETCD, 0, timeOf(5));
+        recording.writer.confirm(timeOf(20));
+        recording.writer.flush();
+        fold(1);
+
+        assertThat(ChangeExpiry.plan(recording.repository, Recording.CLUSTER, timeOf(4))
+                        .cuts())
+                .isEmpty();
+        var _ = ChangeExpiry.plan(recording.repository, Recording.CLUSTER, timeOf(10))
+                .applyCuts(recording.repository);
+
+        assertThat(recording.log().timelines()).extracting(Timeline::id).containsExactly(next);
+    }
+
+    @Test
+    void aTimelineWithLaterTimesStaysReplacedWhenItsSuccessorHasExpired() {
+        recording.writer.confirm(timeOf(100));
+        var _ = recording.writer.begin(Recording.ETCD, 0, timeOf(0));
+        recording.files(2);
+        String third = recording.writer.begin(Recording.ETCD, 2, timeOf(20));
+        recording.writer.flush();
+        fold(1);
+
+        var _ = ChangeExpiry.plan(recording.repository, Recording.CLUSTER, timeOf(10))
+                .applyCuts(recording.repository);
+
+        assertThat(recording.log().timelines()).hasSize(2);
+        assertThat(recording.log().live().map(Timeline::id)).contains(third);
     }
 
     @ParameterizedTest

@@ -31,6 +31,13 @@ final class RecorderFindingsTest {
     }
 
     @Test
+    void changesThatEndInTheFutureDoNotProveThatTheRecorderRuns() {
+        assertThat(codes(Duration.ofMinutes(-5), List.of(), Optional.empty())).isEmpty();
+        assertThat(codes(Duration.ofDays(-20), List.of(), Optional.empty()))
+                .containsExactly("DEGRADED recorder-behind");
+    }
+
+    @Test
     void aBackupMayTakeSomeTime() {
         assertThat(codes(Duration.ZERO, List.of(), Optional.of(STORED.minusSeconds(60))))
                 .isEmpty();

@@ -91,6 +91,7 @@ final class Assessment {
         // The recorder reports more often than the runs, so it may have returned since.
         boolean hasReturned = recorder.filter(
                         known -> known.storedUpTo().isAfter(document.written().minus(RecorderState.MAX_DELAY)))
+                .filter(known -> !known.storedUpTo().isAfter(now.plus(MAX_CLOCK_SKEW)))
                 .isPresent();
         var groups = new LinkedHashMap<List<Object>, List<ReportedVerdict.Finding>>();
         document.verdict().get().findings().stream()
