@@ -8,9 +8,11 @@ import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.format.UidTag;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,13 +189,15 @@ public final class BackupHolds {
         return manifest(backup).map(manifest -> manifest.hostFiles().hosts()).orElse(List.of());
     }
 
-    /** Empty if it is damaged; verification reports that. */
+    /** Empty if it is damaged, absent or of a newer format, none of which may prevent a new backup. */
     Optional<BackupManifest> manifest(Backup backup) {
         return manifests.computeIfAbsent(backup.id(), _ -> {
             try {
                 return Optional.of(reader.apply(backup));
             } catch (Problem problem) {
-                if (problem.exitCode() != ExitCode.CORRUPT) {
+                if (problem.exitCode() != ExitCode.CORRUPT
+                        && problem.message() != RepositoryMessage.PATH_NOT_FOUND
+                        && problem.message() != BackupMessage.NEWER_FORMAT) {
                     throw problem;
                 }
                 return Optional.empty();
