@@ -4,6 +4,7 @@ import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.moment.Moments;
+import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.record.RecorderState;
 import dev.jangada.backup.status.ApiStatus;
@@ -121,7 +122,9 @@ final class StatusText {
             String state = terminal.text(row.state().title())
                     + row.detail().map(detail -> ", " + terminal.text(detail)).orElse("");
             table.row(List.of(name, Terminal.printable(state), terminal.text(row.loss(status.at()))));
+            // Without a repository, setting one up is the only step.
             row.next(command)
+                    .filter(_ -> !row.needs().equals(Optional.of(Layer.OBJECTS)))
                     .ifPresent(step -> steps.computeIfAbsent(terminal.text(step), _ -> new ArrayList<>())
                             .add(name));
         }
