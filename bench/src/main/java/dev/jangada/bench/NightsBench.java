@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class NightsBench {
 
-    private static final int ROUNDS = 5;
+    private static final int TIMED_RUNS = 5;
 
     private NightsBench() {}
 
@@ -76,7 +76,7 @@ final class NightsBench {
         var _ = theirs.run(words);
         var now = new ArrayList<Double>();
         var before = new ArrayList<Double>();
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < TIMED_RUNS; round++) {
             now.add(ours.run(words).seconds());
             before.add(theirs.run(words).seconds());
         }

@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
  *
  * @param next where the next share begins, from 0 to 1
  * @param at when the last run began
- * @param interval the time before the last run, which stands in if the clock was set back
+ * @param interval the time before the last run, which is used if the clock was set back
  * @param owed the share that earlier runs should have read and did not
  * @param limit the largest share for the next run
  */
 public record ScrubPosition(double next, Instant at, Duration interval, double owed, double limit) {
     /** With a weekly schedule, a pack waits up to a week longer. That is still within the 30 days that the manual states. */
-    public static final Duration ROUND = Duration.ofDays(21);
+    public static final Duration FULL_READ_PERIOD = Duration.ofDays(21);
 
     private static final double MAX_SHARE = 0.5;
 
@@ -37,8 +37,8 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
     /** The position if none is stored. It follows the date, so that the share moves on even if it can never be stored. */
     public static ScrubPosition first(Instant now) {
         double next =
-                (double) Math.floorMod(LocalDate.ofInstant(now, ZoneOffset.UTC).toEpochDay(), ROUND.toDays())
-                        / ROUND.toDays();
+                (double) Math.floorMod(LocalDate.ofInstant(now, ZoneOffset.UTC).toEpochDay(), FULL_READ_PERIOD.toDays())
+                        / FULL_READ_PERIOD.toDays();
         return new ScrubPosition(next, now.minus(USUAL_INTERVAL), USUAL_INTERVAL, 0, MAX_SHARE);
     }
 
@@ -78,7 +78,7 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
     }
 
     private double due(Instant now) {
-        return Math.min(1, owed + (double) elapsed(now).toSeconds() / ROUND.toSeconds());
+        return Math.min(1, owed + (double) elapsed(now).toSeconds() / FULL_READ_PERIOD.toSeconds());
     }
 
     private Duration elapsed(Instant now) {

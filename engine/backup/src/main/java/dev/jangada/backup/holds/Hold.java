@@ -70,7 +70,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
         return hostName().isEmpty() && subject.contains("/");
     }
 
-    /** Whether the user is told until the hold ends. */
+    /** Whether the user is notified until the hold ends. */
     public boolean needsAttention() {
         return reason.needsAttention();
     }

@@ -38,7 +38,7 @@ public enum HoldReason {
         this.message = message;
     }
 
-    /** Whether the user is told until the hold ends. Such a hold never expires. */
+    /** Whether the user is notified until the hold ends. Such a hold never expires. */
     public boolean needsAttention() {
         return needsAttention;
     }

@@ -29,7 +29,7 @@ final class NamespaceLosses {
     /** A kind is nearly gone if this many objects were deleted for each one that remains. */
     private static final int MIN_DELETED_PER_REMAINING = 4;
 
-    private static final Duration WINDOW = Duration.ofMinutes(15);
+    private static final Duration MAX_LOSS_PERIOD = Duration.ofMinutes(15);
 
     /** The time for a replacement to be created, as by {@code kubectl replace --force}. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
@@ -74,7 +74,7 @@ final class NamespaceLosses {
         }
         deletions.add(deletion);
         while (deletions.size() > MAX_DELETIONS
-                || deletions.getFirst().time().isBefore(deletion.time().minus(WINDOW))) {
+                || deletions.getFirst().time().isBefore(deletion.time().minus(MAX_LOSS_PERIOD))) {
             deletions.removeFirst();
         }
         firstPending = pending.isEmpty() ? deletion.time() : firstPending;

@@ -40,7 +40,7 @@ final class DamageRecorder {
     /** Earlier releases name the thirtieths of the volume data in which they have found damage, with a bit for each. */
     private static final String DAMAGED_PARTS = "damagedParts";
 
-    private static final int PARTS = 30;
+    private static final int PACK_GROUPS = 30;
 
     /**
      * The result of checking the volume data.
@@ -192,9 +192,9 @@ final class DamageRecorder {
         } catch (Problem damaged) {
             return PackSelection.all();
         }
-        return pack -> IntStream.range(0, PARTS)
+        return pack -> IntStream.range(0, PACK_GROUPS)
                 .anyMatch(part -> (parts >>> part & 1) != 0
-                        && PackSelection.part(part + 1, PARTS).includes(pack));
+                        && PackSelection.part(part + 1, PACK_GROUPS).includes(pack));
     }
 
     private EvidenceIndex evidence(RepositoryCatalog catalog) {

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Feeds the real writer of the change log. It stands in for the recorder's threads, whose timers run in real time, and decides as they do
+ * Feeds the real writer of the change log. It replaces the recorder's threads, whose timers run in real time, and decides as they do
  * when to begin a timeline and when to take a backup.
  */
 record FakeRecorder(FakeCluster watched) {
