@@ -31,7 +31,8 @@ final class ArchiveTest {
             String jangada = "/opt/jangada/bin/jangada ";
 
             assertThat(host.must(jangada + "--version"))
-                    .matches("jangada \\S+ of 20\\d\\d-\\d\\d-\\d\\d with Java 25\\S*\\R");
+                    .matches("jangada \\Q" + PackageHost.VERSION
+                            + "\\E \\(commit \\p{XDigit}{9,}(-dirty)?, 20\\d\\d-\\d\\d-\\d\\d\\) with Java 25\\S*\\R");
             assertThat(host.must(jangada + "demo --lang pt-BR")).contains("backup");
             byte[] kubectl = Files.readAllBytes(Parts.path("kubectl"));
             var _ = host.host()

@@ -2,6 +2,7 @@ package dev.jangada.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.common.Version;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.SystemdHost;
 import java.io.IOException;
@@ -19,6 +20,7 @@ record PackageHost(SystemdHost host) {
 
     static final Path ROOT = Path.of(System.getProperty("jangada.root"));
 
+    static final String VERSION = Version.text();
     static final String WEBHOOK_URL = "http://127.0.0.1:8099/";
 
     PackageHost {
@@ -32,7 +34,12 @@ record PackageHost(SystemdHost host) {
 
     /** Installs the Debian package. */
     void installPackage() throws IOException {
-        take(".deb", "sh", "-c", "cat >/root/jangada.deb");
+        installPackage(find(".deb"));
+    }
+
+    void installPackage(Path deb) throws IOException {
+        var _ = host.run(Files.readAllBytes(deb), "sh", "-c", "cat >/root/jangada.deb")
+                .orFail();
         must("dpkg --force-unsafe-io -i /root/jangada.deb && rm /root/jangada.deb");
     }
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The versions of Jangada and of the Java runtime, and the day of the build's newest commit. */
+/** The versions of Jangada and of the Java runtime, and the commit of the build. */
 public final class Version implements IVersionProvider {
 
     /** The version of Jangada. */
@@ -25,7 +25,7 @@ public final class Version implements IVersionProvider {
         // The launcher knows it; classes that were only compiled have none.
         String built = System.getProperty("jangada.built", "");
         return new String[] {
-            "jangada " + text() + (built.isEmpty() ? "" : " of " + built) + " with Java " + Runtime.version()
+            "jangada " + text() + (built.isEmpty() ? "" : " (" + built + ")") + " with Java " + Runtime.version()
         };
     }
 }
