@@ -25,7 +25,8 @@ final class SetupTest {
 
     private static final String FILES = "cd /data && sha256sum invoice-*";
 
-    private static final String SHOP = """
+    /** A Pod, web-0, with a volume in /data. */
+    static final String SHOP = """
             apiVersion: v1
             kind: PersistentVolumeClaim
             metadata: {name: uploads}

@@ -1,22 +1,17 @@
 package dev.jangada.dist;
 
+import static dev.jangada.dist.ScheduledBackups.RECORDER;
+import static dev.jangada.dist.ScheduledBackups.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
-import dev.jangada.lab.LabException;
-import dev.jangada.lab.SystemdHost;
-import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +28,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(3600)
 final class UnattendedTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
-    private static final String CONFIG = " --config /etc/jangada/jangada.yaml";
     private static final String STATUS = "status --timeout 120s";
-    private static final String RECORDER = "jangada-record@production.service";
+
     private static final String DISK = "/mnt/disk";
     private static final String FILES = "cd " + DISK + " && find . -type f | sort | xargs -r sha256sum";
     private static final String KEYS = "sha256sum /var/lib/kubelet/pki/* /etc/kubernetes/pki/*";
@@ -45,6 +38,7 @@ final class UnattendedTest {
     private VolumeLab lab;
     private PackageHost node1;
     private PackageHost node2;
+    private ScheduledBackups backups;
 
     @SuppressWarnings("NullAway.Init") // the method below fills the fields in
     UnattendedTest() {}
@@ -54,6 +48,7 @@ final class UnattendedTest {
         lab = VolumeLab.start(1);
         node1 = new PackageHost(lab.cluster().host("node1"));
         node2 = new PackageHost(lab.cluster().host("node2"));
+        backups = new ScheduledBackups(node1);
     }
 
     @AfterEach
@@ -65,17 +60,18 @@ final class UnattendedTest {
     void theLastGoodCopiesOutliveFiveBadNights() throws IOException {
         install();
         createVolume();
-        jangada("schedule install --continuous");
-        await(
+        backups.jangada("schedule install --continuous");
+        backups.await(
                 "the first backup of the recorder",
-                () -> tryJangada("backup show").exit() == 0);
+                () -> backups.tryJangada("backup show").exit() == 0);
         // Written after that backup, which the recorded changes keep.
         node2.must("ssh-keygen -q -t ed25519 -N '' -f /etc/kubernetes/pki/node.key");
         String keys = node2.must(KEYS);
         String files = node1.must(FILES);
-        night();
-        String good = json(jangada("backup show -o json")).path("id").asText().substring(0, 8);
-        jangada(STATUS);
+        backups.night();
+        String good =
+                json(backups.jangada("backup show -o json")).path("id").asText().substring(0, 8);
+        backups.jangada(STATUS);
         assertThat(BROKEN)
                 .allSatisfy(layer -> assertThat(
                                 protection().path(layer).path("state").asText())
@@ -84,9 +80,9 @@ final class UnattendedTest {
         lab.kubectl("create", "configmap", "orders", "-n", "shop", "--from-literal=last=4711");
         String revision =
                 lab.kubectl("get", "configmap", "orders", "-n", "shop", "-o", "jsonpath={.metadata.resourceVersion}");
-        await(
+        backups.await(
                 "the recorded change",
-                () -> tryJangada("get configmap orders -n shop --from backup:@" + revision)
+                () -> backups.tryJangada("get configmap orders -n shop --from backup:@" + revision)
                                 .exit()
                         == 0);
 
@@ -96,21 +92,21 @@ final class UnattendedTest {
         node1.must("systemctl daemon-reload && systemctl kill --signal=KILL " + RECORDER);
         Instant overdue = Instant.now().plus(Duration.ofMinutes(2));
         lab.kubectl("delete", "configmap", "orders", "-n", "shop");
-        night();
+        backups.night();
         // The nights follow each other at once, and a recorder may be silent for two minutes.
-        await(
+        backups.await(
                 "the recorder to be overdue",
                 () -> Instant.now().isAfter(overdue)
                         && protection().at("/continuous-backup/state").asText().equals("failing"));
         for (int night = 2; night <= 5; night++) {
-            night();
+            backups.night();
         }
 
         List<JsonNode> notifications = notifications();
         notifications.forEach(notification -> System.out.println(notification.toPrettyString()));
-        CommandResult status = show(STATUS);
-        jangada("backup list");
-        jangada("backup forget --dry-run");
+        CommandResult status = backups.show(STATUS);
+        backups.jangada("backup list");
+        backups.jangada("backup forget --dry-run");
         assertThat(notifications)
                 .noneMatch(notification -> notification.path("state").asText().equals("ok"));
         assertThat(notifications)
@@ -119,59 +115,42 @@ final class UnattendedTest {
         assertThat(notifications.toString()).contains("shop/uploads", "node2");
         assertThat(status.exit()).isEqualTo(3);
         assertThat(status.stdout()).contains("shop/uploads", "node2", good, "lacks a configured part");
-        assertThat(tryJangada("schedule status").stdout()).containsPattern("step verify +done .*objects");
+        assertThat(backups.tryJangada("schedule status").stdout()).containsPattern("step verify +done .*objects");
         JsonNode protection = protection();
         assertThat(BROKEN)
                 .allSatisfy(
                         layer -> assertThat(protection.path(layer).path("state").asText())
                                 .as(layer)
                                 .isEqualTo("failing"));
-        assertThat(json(jangada("backup list -o json")).path("backups").size())
+        assertThat(json(backups.jangada("backup list -o json")).path("backups").size())
                 .as("of 7 backups, some were removed")
                 .isLessThan(7);
 
         mountEmptyDisk();
-        jangada("volumes restore shop/uploads --yes --from backup:" + good);
+        backups.jangada("volumes restore shop/uploads --yes --from backup:" + good);
         assertThat(node1.must(FILES)).hasLineCount(50).isEqualTo(files);
 
         node2.must("rm /var/lib/kubelet/pki/* /etc/kubernetes/pki/* && systemctl start ssh");
-        jangada("hosts restore --host node2 --yes --from backup:" + good);
+        backups.jangada("hosts restore --host node2 --yes --from backup:" + good);
         assertThat(node2.must(KEYS)).contains("kubelet.key", "node.key").isEqualTo(keys);
 
-        String last =
-                json(jangada("backup incidents -o json")).at("/recorded/until").asText();
-        jangada("restore -n shop --yes --from backup:@" + last);
+        String last = json(backups.jangada("backup incidents -o json"))
+                .at("/recorded/until")
+                .asText();
+        backups.jangada("restore -n shop --yes --from backup:@" + last);
         assertThat(lab.kubectl("get", "configmap", "orders", "-n", "shop", "-o", "jsonpath={.data.last}"))
                 .isEqualTo("4711");
     }
 
     private void install() throws IOException {
         node1.installPackage();
-        SystemdHost host = node1.host();
-        host.write("/root/.ssh/id_ed25519", Files.readString(lab.cluster().privateKey()));
-        host.write("/root/.ssh/known_hosts", Files.readString(lab.cluster().knownHosts()));
-        host.write("/etc/jangada/passphrase", "a senha do farol\n");
-        host.write("/etc/jangada/webhook", PackageHost.WEBHOOK_URL + "\n");
-        // The timer elapses half a day from now, so that the test starts every run.
-        host.write("/etc/jangada/jangada.yaml", """
-                cluster: {name: production, kubeconfig: /etc/kubernetes/admin.conf}
-                hosts:
-                - {name: node1, address: %s, user: root, roles: [control-plane, etcd]}
-                - {name: node2, address: %s, user: root, roles: [worker]}
+        backups.configure(lab.cluster(), """
                 selection: {includeWorkers: always}
-                repository: {url: /srv/backups, passwordFile: /etc/jangada/passphrase}
                 volumes: true
                 retention: {keepLast: 2}
-                schedule: {calendar: "%02d:00", prune: always}
-                notify: {webhookUrlFile: /etc/jangada/webhook}
-                """.formatted(
-                        host.address(),
-                        node2.host().address(),
-                        LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour()));
-        node1.startFakeWebhook();
-        node1.must("chmod 600 /root/.ssh/id_ed25519 /etc/jangada/{passphrase,webhook} ");
-        jangada("repository init");
-        jangada("notify test");
+                """);
+
+        backups.jangada("notify test");
         assertThat(notifications()).hasSize(1);
         node1.must(": >/var/log/notifications");
     }
@@ -203,19 +182,8 @@ final class UnattendedTest {
         node1.must("mkdir -p " + DISK + " && mount -t tmpfs disk " + DISK);
     }
 
-    /** Starts the service as its timer does, and waits for the volume backups, which continue in a scope unit. */
-    private void night() {
-        String since = node1.must("date +@%s.%6N").strip();
-        var _ = node1.host().run("systemctl", "start", "jangada-production.service");
-        await(
-                "the end of the run",
-                () -> node1.host().run("pgrep", "-f", "jangada.*schedule run").exit() == 1);
-        System.out.println("# a night\n"
-                + node1.must("journalctl --sync; journalctl -o cat -u 'jangada-production*' --since " + since));
-    }
-
     private JsonNode protection() {
-        return json(tryJangada(STATUS + " -o json").stdout()).path("protection");
+        return json(backups.tryJangada(STATUS + " -o json").stdout()).path("protection");
     }
 
     private List<JsonNode> notifications() throws IOException {
@@ -223,38 +191,5 @@ final class UnattendedTest {
                 .readerFor(JsonNode.class)
                 .<JsonNode>readValues(node1.host().read("/var/log/notifications"))
                 .readAll();
-    }
-
-    private CommandResult tryJangada(String command) {
-        return node1.host().run("sh", "-c", "jangada " + command + CONFIG);
-    }
-
-    private CommandResult show(String command) {
-        CommandResult result = tryJangada(command);
-        if (!command.endsWith("json")) {
-            System.out.printf(
-                    "$ jangada %s # exit code %d%n%s%s%n", command, result.exit(), result.stderr(), result.stdout());
-        }
-        return result;
-    }
-
-    private String jangada(String command) {
-        return show(command).orFail();
-    }
-
-    private void await(String what, BooleanSupplier condition) {
-        Wait.until(
-                PATIENCE,
-                condition,
-                () -> new LabException(
-                        "waited for " + what + ":\n" + node1.must("journalctl -o cat -n 60 -u 'jangada*'")));
-    }
-
-    private static JsonNode json(String text) {
-        try {
-            return Json.mapper().readTree(text);
-        } catch (IOException e) {
-            throw new AssertionError(text, e);
-        }
     }
 }
