@@ -25,6 +25,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 record TestMethod(String className, String name, Set<String> tags) {
 
+    private static final String ANY_METHOD = "*";
+
     String id() {
         return className + "." + name;
     }
@@ -35,6 +37,11 @@ record TestMethod(String className, String name, Set<String> tags) {
                 || tags.contains("root")
                 || (tags.contains("lab") && !tags.contains("short"))
                 || className.startsWith("dev.jangada.dist.");
+    }
+
+    /** A class that could not be loaded has unknown tags, so it belongs to the shard that names it. */
+    boolean belongsTo(Shard shard) {
+        return shard.contains(className) && (tags.contains("full") || name.equals(ANY_METHOD));
     }
 
     /** The tests of all classes named {@code …Test} in a directory. */
@@ -49,7 +56,7 @@ record TestMethod(String className, String name, Set<String> tags) {
                         tests.addAll(of(Class.forName(name, false, loader), Set.of()));
                     } catch (NoClassDefFoundError _) {
                         // No test of its module ran, so its libraries are not known.
-                        tests.add(new TestMethod(name, "*", Set.of()));
+                        tests.add(new TestMethod(name, ANY_METHOD, Set.of()));
                     }
                 }
             }

@@ -32,6 +32,8 @@ public final class TestSummary {
         SHORT,
         /** Those of {@code .ci/run}. */
         ALL,
+        /** Those of one {@link Shard}. */
+        SHARD,
         /** Whatever the options of Maven selected. */
         SELECTED
     }
@@ -85,18 +87,30 @@ public final class TestSummary {
         }
     }
 
-    /** Arguments: the time at which the run began, its {@link Scope}, and its steps that failed. Exits with 1 if anything failed. */
+    /**
+     * Exits with 1 if anything failed.
+     *
+     * @param arguments the time at which the run began; its {@link Scope}, for a shard as {@code shard=NAME}; and its steps that failed
+     */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         var reports = new ArrayList<Report>();
         for (Path module : SourceTree.modules()) {
             reports.addAll(Report.of(module, Instant.parse(arguments[0])));
         }
-        Scope scope = Scope.valueOf(arguments[1].toUpperCase(Locale.ROOT));
+        List<String> selection = List.of(arguments[1].split("=", 2));
+        Scope scope = Scope.valueOf(selection.getFirst().toUpperCase(Locale.ROOT));
         if (reports.isEmpty() && scope == Scope.SELECTED) {
             return;
         }
-        var summary =
-                new TestSummary(scope, System.getProperty("user.name").equals("root"), tests(scope, reports), reports);
+        List<TestMethod> tests = tests(scope, reports);
+        if (scope == Scope.SHARD) {
+            Shard shard = Shard.all().stream()
+                    .filter(candidate -> candidate.name().equals(selection.getLast()))
+                    .findFirst()
+                    .orElseThrow();
+            tests = tests.stream().filter(test -> test.belongsTo(shard)).toList();
+        }
+        var summary = new TestSummary(scope, System.getProperty("user.name").equals("root"), tests, reports);
         summary.failures.addAll(List.of(arguments).subList(2, arguments.length));
         summary.lines().forEach(System.out::println);
         System.exit(summary.failures.isEmpty() ? 0 : 1);
@@ -133,8 +147,8 @@ public final class TestSummary {
         if (test.tags().contains("kubespray")) {
             return Optional.of("need a checkout of Kubespray: see -Pkubespray in CONTRIBUTING.md");
         }
-        if (test.tags().contains("full")) {
-            return Optional.of("belong to the full run: ./mvnw verify -Pfull");
+        if (test.tags().contains("full") && scope != Scope.SHARD) {
+            return Optional.of("belong to the full run: see .ci/shard in CONTRIBUTING.md");
         }
         if (test.tags().contains("root") && !root) {
             return Optional.of("need root: run ./mvnw verify as root");

@@ -53,7 +53,7 @@ final class TestSummaryTest {
                         test("matrix", "root", "full")))
                 .containsExactly(
                         "Tests that did not run:",
-                        "     1  belong to the full run: ./mvnw verify -Pfull",
+                        "     1  belong to the full run: see .ci/shard in CONTRIBUTING.md",
                         "     1  belong to the long run, with the static checks and the packages: ./mvnw verify",
                         "     1  need root: run ./mvnw verify as root",
                         "     2  no etcd",
@@ -83,6 +83,14 @@ final class TestSummaryTest {
     }
 
     @Test
+    void aTestOfAShardMustRun() throws IOException {
+        report("", "<testcase name='matrix'/>");
+
+        assertThat(summary(Scope.SHARD, true, test("matrix", "full"), test("lost", "full")))
+                .endsWith("Failed:", "  a.BTest.lost did not run", "1 passed, 1 failed");
+    }
+
+    @Test
     void theReportsOfAnEarlierRunDoNotCount() throws IOException {
         report("", "<testcase name='old'/>");
 
@@ -99,6 +107,6 @@ final class TestSummaryTest {
                         Set.of()))
                 .isNotEmpty()
                 .allMatch(test -> test.tags().contains("lab") && test.isLong());
-        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(4).noneMatch(TestMethod::isLong);
+        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(5).noneMatch(TestMethod::isLong);
     }
 }
