@@ -1,0 +1,28 @@
+name: Tools
+description: Installs a JDK and micromamba, and restores the caches. The scripts of the repository get everything else.
+inputs:
+  programs:
+    description: The tests whose programs the cache holds, "long", "full" or "none"
+    default: long
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: "25"
+        check-latest: true
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+    - uses: actions/cache@v4
+      with:
+        path: |
+          ~/.m2
+          ~/.cache/jangada-build
+          ~/.cache/jangada-lab
+        key: ${{ inputs.programs }}-${{ hashFiles('pom.xml', 'lab/parts', 'lab/prefetch', 'lab/tools/**') }}
+        restore-keys: ${{ inputs.programs }}-
+    # The checkout belongs to the runner's user, and the steps run as root.
+    - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      shell: bash
