@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 
 /**
  * The two PVCs of each new volume: a temporary one, for which the volume is provisioned and filled, and the real one, which holds back its
- * Pods until it gets the volume. Every step can be repeated. Thread-safe.
+ * Pods until it gets the volume. Thread-safe.
+ *
+ * <p>The steps are {@link #provision}, {@link #hold} and, when the volume is filled, {@link #handOver}. Each can be repeated, because it
+ * reads its state from the cluster and the journal.
  */
 final class HeldPvcs {
     /** How long a quota may take to notice that a temporary PVC is gone. */
@@ -37,13 +40,25 @@ final class HeldPvcs {
     private final TargetObjects objects;
     private final VolumeBinder binder;
 
+    /** The state of the real PVC when its volume has been filled. */
+    private enum RealPvcState {
+        /** It does not exist, or names no volume. */
+        WITHOUT_VOLUME,
+        /** It names the filled volume. */
+        NAMES_VOLUME,
+        /** This restore holds it with another volume name. That field is immutable, so the PVC is replaced. */
+        HELD_WITH_OTHER_NAME,
+        /** Someone else has given it another volume. */
+        TAKEN
+    }
+
     HeldPvcs(DataRun run, VolumeBinder binder) {
         this.run = run;
         this.objects = run.objects;
         this.binder = binder;
     }
 
-    /** The volume goes with the PVC only if this restore has found it empty. */
+    /** Deletes the temporary PVC. Its volume is retained, unless this restore has found it empty and has begun to fill it. */
     void discardTemporary(Claim claim) {
         ObjectKey temporary = temporary(claim);
         run.removeHelpers(temporary.namespace(), List.of(temporary.name()));
@@ -69,16 +84,20 @@ final class HeldPvcs {
                 .progress()
                 .dataStep(claim.number(), DataStep.WRITTEN)
                 .flatMap(name -> objects.volume(name.asText()))
-                .filter(volume -> {
-                    JsonNode claimRef = volume.tree().at("/spec/claimRef");
-                    return claimRef.path("name").asText().equals(claim.key().name())
-                            || objects.find(temporary(claim))
-                                    .filter(pvc -> pvc.uid()
-                                                    .equals(claimRef.path("uid").asText())
-                                            && !isTerminating(pvc))
-                                    .isPresent();
-                })
+                .filter(volume -> isReservedFor(claim, volume))
                 .map(KubeObject::name);
+    }
+
+    /** Whether a volume belongs to the real PVC already, or still to the temporary one. */
+    private boolean isReservedFor(Claim claim, KubeObject volume) {
+        JsonNode claimRef = volume.tree().at("/spec/claimRef");
+        if (claimRef.path("name").asText().equals(claim.key().name())) {
+            return true;
+        }
+        String uid = claimRef.path("uid").asText();
+        return objects.find(temporary(claim))
+                .filter(pvc -> pvc.uid().equals(uid) && !isTerminating(pvc))
+                .isPresent();
     }
 
     /** The volume that {@link RealPvcs} has got for a PVC, if it still exists. */
@@ -100,6 +119,20 @@ final class HeldPvcs {
             String bound = DataMarks.volumeName(existing.get());
             return bound.isEmpty() ? "pvc-" + existing.get().uid() : bound;
         }
+        ObjectNode pvc = temporaryManifest(claim);
+        Optional<String> provisioned = provisionedVolume(claim);
+        provisioned.ifPresent(volume ->
+                objects.updateVolume(volume, tree -> VolumeBodies.reserve(tree, temporary(claim), Optional.empty())));
+        String restored = provisioned.orElse(DataMarks.volumeName(claim.desired()));
+        if (!restored.isEmpty()) {
+            pvc.withObjectProperty("spec").put("volumeName", restored);
+            var _ = objects.create(pvc);
+            return restored;
+        }
+        return "pvc-" + objects.create(pvc);
+    }
+
+    private ObjectNode temporaryManifest(Claim claim) {
         // The volume must suit the PVC that gets it, and provisioners read its labels and annotations.
         JsonNode model = objects.find(claim.key()).orElse(claim.desired()).tree();
         ObjectNode pvc = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
@@ -117,28 +150,24 @@ final class HeldPvcs {
         DataMarks.labels(pvc).put(DataMarks.RESTORE_LABEL, run.id);
         pvc.set("spec", model.path("spec"));
         VolumeBodies.removeVolume(pvc);
-        Optional<String> provisioned = provisionedVolume(claim);
-        provisioned.ifPresent(volume ->
-                objects.updateVolume(volume, tree -> VolumeBodies.reserve(tree, temporary(claim), Optional.empty())));
-        String restored = provisioned.orElse(DataMarks.volumeName(claim.desired()));
-        if (!restored.isEmpty()) {
-            pvc.withObjectProperty("spec").put("volumeName", restored);
-            var _ = objects.create(pvc);
-            return restored;
-        }
-        return "pvc-" + objects.create(pvc);
+        return pvc;
     }
 
     /** Makes the real PVC name a volume that it cannot have yet. Someone else may create the PVC at any moment. */
     void hold(Claim claim, String volume) {
-        claimVolume(claim, volume, true);
+        claimVolume(claim, volume, /* holds= */ true);
     }
 
-    private void claimVolume(Claim claim, String volume, boolean waits) {
-        Consumer<ObjectNode> name = pvc -> {
+    /**
+     * Creates the real PVC with the name of a volume, or sets that name if the PVC has none.
+     *
+     * @param holds whether the PVC is labelled as waiting for this restore
+     */
+    private void claimVolume(Claim claim, String volume, boolean holds) {
+        Consumer<ObjectNode> nameVolume = pvc -> {
             if (pvc.at("/spec/volumeName").asText("").isEmpty()) {
                 pvc.withObjectProperty("spec").put("volumeName", volume);
-                if (waits) {
+                if (holds) {
                     DataMarks.labels(pvc).put(DataMarks.RESTORE_LABEL, run.id);
                 }
             }
@@ -146,7 +175,7 @@ final class HeldPvcs {
         if (objects.find(claim.key()).isEmpty()) {
             ObjectNode pvc = claim.desired().tree();
             pvc.withObjectProperty("spec").remove("volumeName");
-            name.accept(pvc);
+            nameVolume.accept(pvc);
             EntryResult created = claim.creator().apply(KubeObject.of(pvc));
             if (created.outcome() != Outcome.FAILED) {
                 run.journal.writeUnfinished(created);
@@ -156,7 +185,7 @@ final class HeldPvcs {
                 throw new DataFailure(created.reason().orElseThrow());
             }
         }
-        objects.update(claim.key(), name);
+        objects.update(claim.key(), nameVolume);
         KubeObject live = objects.find(claim.key()).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
         if (isTerminating(live)) {
             throw new DataFailure(RestoreMessage.BEING_DELETED);
@@ -182,22 +211,24 @@ final class HeldPvcs {
     void handOver(Claim claim) {
         String volume = writtenVolume(claim).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
         Optional<KubeObject> real = objects.find(claim.key());
-        boolean namesVolume =
-                real.filter(pvc -> DataMarks.volumeName(pvc).equals(volume)).isPresent();
-        Optional<KubeObject> misnamed =
-                real.filter(pvc -> !namesVolume && !DataMarks.volumeName(pvc).isEmpty());
-        if (misnamed.filter(pvc -> !isHeld(pvc)).isPresent()) {
-            discardTemporary(claim);
-            throw new DataFailure(RestoreMessage.DATA_PVC_TAKEN);
-        }
-        if (namesVolume) {
-            objects.update(claim.key(), pvc -> DataMarks.labels(pvc).remove(DataMarks.RESTORE_LABEL));
-        }
-        reserve(volume, claim, real.filter(_ -> namesVolume).map(KubeObject::uid));
-        objects.find(temporary(claim)).ifPresent(pvc -> objects.delete(pvc, DataRun.DELETION_TIMEOUT));
-        misnamed.ifPresent(pvc -> objects.delete(pvc, DataRun.DELETION_TIMEOUT));
-        if (!namesVolume) {
-            createBound(claim, volume);
+        switch (stateOf(real, volume)) {
+            case WITHOUT_VOLUME -> {
+                takeFromTemporary(claim, volume, Optional.empty());
+                createBound(claim, volume);
+            }
+            case NAMES_VOLUME -> {
+                objects.update(claim.key(), pvc -> DataMarks.labels(pvc).remove(DataMarks.RESTORE_LABEL));
+                takeFromTemporary(claim, volume, real.map(KubeObject::uid));
+            }
+            case HELD_WITH_OTHER_NAME -> {
+                takeFromTemporary(claim, volume, Optional.empty());
+                objects.delete(real.orElseThrow(), DataRun.DELETION_TIMEOUT);
+                createBound(claim, volume);
+            }
+            case TAKEN -> {
+                discardTemporary(claim);
+                throw new DataFailure(RestoreMessage.DATA_PVC_TAKEN);
+            }
         }
         KubeObject bound = objects.find(claim.key()).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
         Outcome outcome = claim.numbered().entry().action() == Action.CREATE ? Outcome.CREATED : Outcome.CHANGED;
@@ -205,18 +236,35 @@ final class HeldPvcs {
         binder.add(volume, claim.number());
     }
 
-    private void reserve(String volume, Claim claim, Optional<String> uid) {
+    private RealPvcState stateOf(Optional<KubeObject> real, String volume) {
+        String named = real.map(DataMarks::volumeName).orElse("");
+        if (named.isEmpty()) {
+            return RealPvcState.WITHOUT_VOLUME;
+        }
+        if (named.equals(volume)) {
+            return RealPvcState.NAMES_VOLUME;
+        }
+        return isHeld(real.orElseThrow()) ? RealPvcState.HELD_WITH_OTHER_NAME : RealPvcState.TAKEN;
+    }
+
+    /**
+     * Reserves the volume for the real PVC, and then deletes the temporary one.
+     *
+     * @param uid that of the real PVC; empty for any PVC with its name
+     */
+    private void takeFromTemporary(Claim claim, String volume, Optional<String> uid) {
         objects.updateVolume(volume, tree -> {
             DataMarks.remove(tree);
             VolumeBodies.reserve(tree, claim.key(), uid);
         });
+        objects.find(temporary(claim)).ifPresent(pvc -> objects.delete(pvc, DataRun.DELETION_TIMEOUT));
     }
 
     private void createBound(Claim claim, String volume) {
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(QUOTA_TIMEOUT).start();
         while (true) {
             try {
-                claimVolume(claim, volume, false);
+                claimVolume(claim, volume, /* holds= */ false);
                 return;
             } catch (DataFailure failure) {
                 if (!DataFailure.isOfQuota(failure.reason()) || pauses.isOver()) {

@@ -68,12 +68,13 @@ final class RealPvcs {
     }
 
     private void requireUnused(Claim claim) {
-        DataFailure.ofAccess(() -> VolumeUsers.of(objects.target().source(), claim.key())).running().reversed().stream()
-                .findFirst()
-                .ifPresent(user -> {
-                    throw new DataFailure(
-                            RestoreMessage.DATA_STARTS_TOO_EARLY, user.key().toString());
-                });
+        List<KubeObject> users = DataFailure.ofAccess(
+                        () -> VolumeUsers.of(objects.target().source(), claim.key()))
+                .running();
+        if (!users.isEmpty()) {
+            throw new DataFailure(
+                    RestoreMessage.DATA_STARTS_TOO_EARLY, users.getLast().key().toString());
+        }
     }
 
     /** In doubt it does: a helper Pod only takes time. */

@@ -51,11 +51,20 @@ public final class VolumeFiller {
     private final HeldPvcs held;
     private final RealPvcs real;
     private final EmptyVolumes volumes;
-    private final List<Group> unprovisioned = new ArrayList<>();
-    private final Set<ObjectKey> notProvisioned = new HashSet<>();
-    private boolean hasTriedToProvision;
+
+    /** The PVCs that {@link #hold} has yet to put into groups. */
     private final List<Claim> added = new ArrayList<>();
+
+    /** The groups whose volumes must first be provisioned for the real PVCs. They are held after that. */
+    private final List<Group> unprovisioned = new ArrayList<>();
+
+    /** The groups that are held, and wait for their helper Pods and {@link #fill}. */
     private final List<Group> mounting = new ArrayList<>();
+
+    /** The PVCs whose workloads must not be written, including those whose provisioning has failed. */
+    private final Set<ObjectKey> notProvisioned = new HashSet<>();
+
+    private boolean hasTriedToProvision;
 
     /**
      * A PVC that gets data.
@@ -87,7 +96,9 @@ public final class VolumeFiller {
         private final List<Claim> claims;
 
         private Optional<ObjectKey> helper = Optional.empty();
-        private Optional<DataFailure> quota = Optional.empty();
+
+        /** Why its PVCs could not all be created. It is tried again only if that was a quota. */
+        private Optional<DataFailure> refusal = Optional.empty();
 
         Group(Placement placement, List<Claim> claims) {
             this.placement = placement;
@@ -140,7 +151,7 @@ public final class VolumeFiller {
     public Set<ObjectKey> tryToProvision() {
         if (!hasTriedToProvision && !unprovisioned.isEmpty()) {
             hasTriedToProvision = true;
-            provision(Collections.min(List.of(FIRST_PROVISIONING, run.patience)), false);
+            provision(Collections.min(List.of(FIRST_PROVISIONING, run.patience)), /* isLastTry= */ false);
         }
         return Set.copyOf(notProvisioned);
     }
@@ -151,7 +162,7 @@ public final class VolumeFiller {
      * @return the PVCs that have no volume, whose workloads must not be written
      */
     public Set<ObjectKey> provision() {
-        provision(run.patience, true);
+        provision(run.patience, /* isLastTry= */ true);
         return Set.copyOf(notProvisioned);
     }
 
@@ -162,24 +173,10 @@ public final class VolumeFiller {
         waiting.forEach((group, claims) ->
                 attempt(group, () -> group.helper = real.begin(claims, group.placement, formerNode(group))));
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(patience).start();
-        var bound = new HashSet<Group>();
         if (isLastTry && !waiting.isEmpty()) {
             run.listener.onWait(Reason.of(RestoreMessage.AWAITING_PROVISIONERS, Integer.toString(waiting.size())));
         }
-        while (!pauses.isOver()
-                && waiting.keySet().stream().anyMatch(group -> !group.claims.isEmpty() && !bound.contains(group))) {
-            pauses.sleep();
-            for (var entry : waiting.entrySet()) {
-                Group group = entry.getKey();
-                attempt(group, () -> {
-                    if (!group.claims.isEmpty()
-                            && entry.getValue().stream().filter(real::isBound).count()
-                                    == entry.getValue().size()) {
-                        bound.add(group);
-                    }
-                });
-            }
-        }
+        Set<Group> bound = awaitBound(waiting, pauses);
         waiting.forEach((group, claims) -> attempt(group, () -> {
             if (bound.contains(group)) {
                 real.finish(claims);
@@ -204,6 +201,27 @@ public final class VolumeFiller {
                 .toList()));
     }
 
+    /** Returns the groups in which all these PVCs have got their volumes in time. */
+    private Set<Group> awaitBound(Map<Group, List<Claim>> waiting, Backoff.Pauses pauses) {
+        var bound = new HashSet<Group>();
+        while (!pauses.isOver()
+                && waiting.keySet().stream().anyMatch(group -> !group.claims.isEmpty() && !bound.contains(group))) {
+            pauses.sleep();
+            for (var entry : waiting.entrySet()) {
+                Group group = entry.getKey();
+                attempt(group, () -> {
+                    if (!group.claims.isEmpty()
+                            && entry.getValue().stream().filter(real::isBound).count()
+                                    == entry.getValue().size()) {
+                        bound.add(group);
+                    }
+                });
+            }
+        }
+        return bound;
+    }
+
+    /** While a quota refuses some groups, the others are filled, which deletes their temporary PVCs and so makes room. */
     private void hold(List<Group> waiting) {
         Backoff.Pauses pauses =
                 RestoreTarget.POLLING.withLimit(HeldPvcs.QUOTA_TIMEOUT).start();
@@ -211,7 +229,7 @@ public final class VolumeFiller {
         while (!waiting.isEmpty()) {
             waiting.forEach(group -> attempt(group, () -> prepare(group)));
             waiting.removeIf(group -> group.claims.isEmpty() || mounting.contains(group));
-            if (waiting.isEmpty() && mounting.stream().allMatch(group -> group.quota.isEmpty())) {
+            if (waiting.isEmpty() && mounting.stream().allMatch(group -> group.refusal.isEmpty())) {
                 return;
             }
             if (!mounting.isEmpty()) {
@@ -260,7 +278,7 @@ public final class VolumeFiller {
     }
 
     private void prepare(Group group) {
-        group.quota = Optional.empty();
+        group.refusal = Optional.empty();
         var names = new LinkedHashMap<Claim, String>();
         try {
             for (Claim claim : group.claims) {
@@ -268,7 +286,7 @@ public final class VolumeFiller {
                 names.put(claim, written.isPresent() ? written.get() : held.provision(claim));
             }
         } catch (DataFailure failure) {
-            group.quota = Optional.of(failure);
+            group.refusal = Optional.of(failure);
             if (!DataFailure.isOfQuota(failure.reason())) {
                 holdWithoutVolume(group);
             }
@@ -280,7 +298,7 @@ public final class VolumeFiller {
             } catch (DataFailure failure) {
                 if (DataFailure.isOfQuota(failure.reason())) {
                     // The same quota keeps everybody else from creating the PVC.
-                    group.quota = Optional.of(failure);
+                    group.refusal = Optional.of(failure);
                 } else {
                     run.journal.writeResult(EntryResult.failed(claim.number(), failure.reason()));
                     group.claims.remove(claim);
@@ -311,7 +329,7 @@ public final class VolumeFiller {
                     held.hold(claim, held.temporary(claim).name());
                 }
             }
-            throw group.quota.orElseThrow();
+            throw group.refusal.orElseThrow();
         });
     }
 

@@ -117,9 +117,7 @@ public final class VolumeOverwriter {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
         VolumeUsers users = VolumeUsers.of(cluster, key);
-        users.obstacle().ifPresent(reason -> {
-            throw new DataFailure(reason);
-        });
+        requireNone(users.obstacle());
         String node = node(pvc, users);
         requireNoNeighbours(pvc, node);
         stop(users);
@@ -163,12 +161,18 @@ public final class VolumeOverwriter {
     }
 
     private void requireNoNeighbours(KubeObject pvc, String node) {
-        objects.volume(DataMarks.volumeName(pvc))
-                .flatMap(volume -> DataFailure.ofAccess(() -> new SharedStorage(cluster).of(volume, data.paths(), node))
-                        .obstacle())
-                .ifPresent(reason -> {
-                    throw new DataFailure(reason);
-                });
+        Optional<KubeObject> volume = objects.volume(DataMarks.volumeName(pvc));
+        if (volume.isPresent()) {
+            SharedStorage.Neighbours neighbours =
+                    DataFailure.ofAccess(() -> new SharedStorage(cluster).of(volume.get(), data.paths(), node));
+            requireNone(neighbours.obstacle());
+        }
+    }
+
+    private static void requireNone(Optional<Reason> obstacle) {
+        if (obstacle.isPresent()) {
+            throw new DataFailure(obstacle.get());
+        }
     }
 
     private void markComplete() {
