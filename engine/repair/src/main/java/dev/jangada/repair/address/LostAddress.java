@@ -120,12 +120,13 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
                     address,
                     AddressMessage.NOT_ON_HOST.of(host.name(), declared.isEmpty() ? host.address() : declared));
         }
-        return (declared.isEmpty()
-                        ? doubt(host, address, found.get(), network, observation)
-                        : Optional.<LocalizedMessage>empty())
-                .map(why -> doubted(host, address, why))
-                .orElseGet(() -> new LostAddress(
-                        host.name(), address, Optional.of(found.get().address()), Optional.empty()));
+        if (declared.isEmpty()) {
+            Optional<LocalizedMessage> why = doubt(host, address, found.get(), network, observation);
+            if (why.isPresent()) {
+                return doubted(host, address, why.get());
+            }
+        }
+        return new LostAddress(host.name(), address, Optional.of(found.get().address()), Optional.empty());
     }
 
     /** Without {@code ip} in an inventory, only the address for SSH is known, and that may be in a management network. */
@@ -144,8 +145,9 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
         }
         boolean isManagementNetwork =
                 network.covers(lost) || observation.hosts().stream().anyMatch(other -> hasSeparateNetwork(other, ssh));
-        return Optional.of(AddressMessage.MANAGEMENT_NETWORK.of(host.name(), ssh.address()))
-                .filter(_ -> isManagementNetwork);
+        return isManagementNetwork
+                ? Optional.of(AddressMessage.MANAGEMENT_NETWORK.of(host.name(), ssh.address()))
+                : Optional.empty();
     }
 
     /** Whether a host is in the subnet of an interface, and uses an address outside it for the cluster. */

@@ -20,8 +20,7 @@ record RewriteFiles(Moves moves, List<String> signers, List<String> authorityFil
     private static final String CHANGED_FILES = "changed-addresses.paths";
 
     void run(StepContext context) {
-        boolean isWorker = context.access().hosts().workers().stream()
-                .anyMatch(host -> host.name().equals(context.host()));
+        boolean isWorker = context.isOnWorker();
         Authorities authorities = Authorities.merge(signers.stream()
                 .filter(_ -> !isWorker)
                 .map(host -> Authorities.read(context.on(host).root(), authorityFiles))

@@ -86,7 +86,10 @@ public final class CertificateRepair implements Repair {
                                 .sorted()
                                 .toList());
             } else {
-                RenewalPlanner.plan(new RenewalRequest(true, false, List.of()), observation, draft);
+                RenewalPlanner.plan(
+                        new RenewalRequest(/* onlyDue= */ true, /* extendsAuthorities= */ false, List.of()),
+                        observation,
+                        draft);
             }
         }
     }

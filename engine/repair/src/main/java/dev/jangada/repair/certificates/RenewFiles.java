@@ -99,10 +99,8 @@ record RenewFiles(StepContext context, Parameters parameters) {
 
     /** Checked again, because a worker could have exchanged the file since the plan was made. */
     private X509Certificate leaf(PkiFile file) {
-        boolean isWorker = context.access().hosts().workers().stream()
-                .anyMatch(host -> host.name().equals(context.host()));
         return file.leaf()
-                .filter(leaf -> !isWorker || InstalledCertificate.identifiesNode(leaf))
+                .filter(leaf -> !context.isOnWorker() || InstalledCertificate.identifiesNode(leaf))
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, CertificateMessage.FILE_CHANGED, file.path()));
     }
 

@@ -24,6 +24,11 @@ public final class BrokenFiles implements Detector {
     private static final int MAX_LISTED_FILES = 5;
     private static final int MAX_DIFF_LINES = 12;
 
+    // The states of a file, as the choices in the messages number them.
+    private static final int FILE_MISSING = 0;
+    private static final int FILE_UNUSABLE = 1;
+    private static final int FILE_CHANGED = 2;
+
     @Override
     public List<Cause> detect(Observation observation, Diagnosis earlier) {
         return observation.hosts().stream()
@@ -52,12 +57,15 @@ public final class BrokenFiles implements Detector {
         String host = damage.host();
         List<String> files = damage.files();
         Optional<LocalizedMessage> outdated = OutdatedBackup.of(observation, damage);
-        Remedy remedy = outdated.<Remedy>map(why -> new Remedy.Manual(FilesMessage.OUTDATED.of(
-                        why, damage.isReset() ? FilesMessage.JOIN_AGAIN.of(host) : FilesMessage.FIX_BY_HAND.of(host))))
-                .orElseGet(() -> new Remedy.Repair(
-                        RestoreFiles.CODE,
-                        (damage.isReset() ? FilesMessage.RESET_REMEDY : FilesMessage.BROKEN_REMEDY)
-                                .of(files.size(), compared.backup().time())));
+        Remedy remedy;
+        if (outdated.isPresent()) {
+            FilesMessage instead = damage.isReset() ? FilesMessage.JOIN_AGAIN : FilesMessage.FIX_BY_HAND;
+            remedy = new Remedy.Manual(FilesMessage.OUTDATED.of(outdated.get(), instead.of(host)));
+        } else {
+            FilesMessage text = damage.isReset() ? FilesMessage.RESET_REMEDY : FilesMessage.BROKEN_REMEDY;
+            remedy = new Remedy.Repair(
+                    RestoreFiles.CODE, text.of(files.size(), compared.backup().time()));
+        }
         if (damage.isReset()) {
             return reset(compared.host(), remedy)
                     .withEvidence(List.of(FilesMessage.MANY_MISSING.of(host, files.size())));
@@ -81,9 +89,11 @@ public final class BrokenFiles implements Detector {
                 .replacing("manifest-invalid", "manifest-missing");
     }
 
-    /** The argument of a choice: missing, unusable or changed. */
     private static int state(ComparedHost compared, String file) {
-        return compared.isMissing(file) ? 0 : compared.isDefective(file) ? 1 : 2;
+        if (compared.isMissing(file)) {
+            return FILE_MISSING;
+        }
+        return compared.isDefective(file) ? FILE_UNUSABLE : FILE_CHANGED;
     }
 
     private static Cause reset(ObservedHost host, Remedy remedy) {
@@ -120,11 +130,12 @@ public final class BrokenFiles implements Detector {
                             .noneMatch(one -> one.file().startsWith("/etc/kubernetes/"))
                     && observation.hosts().stream()
                             .anyMatch(other -> other.pod(Component.API_SERVER).isPresent());
+            if (!isEmptied) {
+                return Optional.empty();
+            }
             return Optional.of(reset(
-                            host,
-                            new Remedy.Manual(
-                                    FilesMessage.NO_COPY.of(name, hasBackup, FilesMessage.JOIN_AGAIN.of(name)))))
-                    .filter(_ -> isEmptied);
+                    host,
+                    new Remedy.Manual(FilesMessage.NO_COPY.of(name, hasBackup, FilesMessage.JOIN_AGAIN.of(name)))));
         }
         List<Symptom> evident = symptoms.stream()
                 .filter(symptom -> !host.isRunning(symptom.component()))
@@ -146,7 +157,7 @@ public final class BrokenFiles implements Detector {
                 .withEvidence(
                         evident.stream().map(symptom -> symptom.evidence(name)).toList())
                 .withEvidence(host.facts().staticPods().invalidManifests().stream()
-                        .map(file -> FilesMessage.FILE_STATE.of(name, file, 1))
+                        .map(file -> FilesMessage.FILE_STATE.of(name, file, FILE_UNUSABLE))
                         .toList())
                 .stopping(stopped(host, evident)));
     }

@@ -19,14 +19,17 @@ record ComparedHost(ObservedHost host, HostBackup backup, FileTree saved, FileTr
 
     /** Reads both sides; empty if the host has no backup, or if one side cannot be read. */
     static Optional<ComparedHost> of(Observation observation, ObservedHost host) {
+        Optional<HostBackup> backup = observation.lastBackup(host.name());
+        if (backup.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<FileTree> saved = observation.get(new FileTree.InBackup(host.name()));
+        if (saved.isEmpty()) {
+            return Optional.empty();
+        }
         return observation
-                .lastBackup(host.name())
-                .flatMap(backup -> observation
-                        .get(new FileTree.InBackup(host.name()))
-                        .flatMap(saved -> observation
-                                .get(new FileTree.OnHost(
-                                        host.name(), backup.files().whole()))
-                                .map(present -> new ComparedHost(host, backup, saved, present))));
+                .get(new FileTree.OnHost(host.name(), backup.get().files().whole()))
+                .map(present -> new ComparedHost(host, backup.get(), saved.get(), present));
     }
 
     String savedText(String path) {

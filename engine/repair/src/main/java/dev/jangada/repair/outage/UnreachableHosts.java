@@ -9,12 +9,11 @@ import dev.jangada.repair.diagnosis.Detector;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repair.diagnosis.Remedy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the hosts that did not respond. Their components may well be running, so this explains no failure. Timeouts prove
  * nothing about hosts unless another host was read, because an overloaded workstation has them too. */
@@ -30,12 +29,14 @@ public final class UnreachableHosts implements Detector {
         Map<Boolean, List<HostStatus>> byTimeout = observation.unobserved().stream()
                 .filter(host -> host.problem().isPresent())
                 .collect(Collectors.partitioningBy(host -> observation.hosts().isEmpty() && host.hasTimedOut()));
-        return Stream.of(false, true)
-                .flatMap(isLate -> Optional.ofNullable(byTimeout.get(isLate))
-                        .filter(hosts -> !hosts.isEmpty())
-                        .map(hosts -> cause(observation, hosts, isLate))
-                        .stream())
-                .toList();
+        var causes = new ArrayList<Cause>();
+        for (boolean isLate : List.of(false, true)) {
+            List<HostStatus> hosts = byTimeout.getOrDefault(isLate, List.of());
+            if (!hosts.isEmpty()) {
+                causes.add(cause(observation, hosts, isLate));
+            }
+        }
+        return causes;
     }
 
     private static Cause cause(Observation observation, List<HostStatus> silent, boolean isLate) {

@@ -26,11 +26,6 @@ public final class KeptFiles {
         this.state = state;
     }
 
-    /** Keeps files, links or directories, or notes that they do not exist, before something else changes them. */
-    public void keep(Collection<String> paths) {
-        state.run("keep", checked(paths));
-    }
-
     /** The content that a file had before this step changed it, following links; empty if it did not exist. */
     public Optional<byte[]> original(String path) {
         return root.files().read(state.output("has-original", HostPath.checked(path)));

@@ -52,6 +52,10 @@ public record Restart(StepContext context, List<String> names) {
      */
     private record Component(String name, String unit, Runnable probe) {
 
+        boolean isStaticPod() {
+            return unit.isEmpty();
+        }
+
         boolean isHealthy() {
             try {
                 probe.run();
@@ -75,7 +79,7 @@ public record Restart(StepContext context, List<String> names) {
                 .lines()
                 .toList();
         boolean endsHealthyPod = components.stream()
-                .anyMatch(component -> component.unit().isEmpty() && wereHealthy.contains(component.name()));
+                .anyMatch(component -> component.isStaticPod() && wereHealthy.contains(component.name()));
         if (endsHealthyPod && !startsKubelet()) {
             if (isMaintenance()) {
                 throw new Problem(ExitCode.FAILED, RepairMessage.NO_KUBELET);
@@ -199,7 +203,7 @@ public record Restart(StepContext context, List<String> names) {
                                 .filter(unit -> !unit.isEmpty())
                                 .collect(Collectors.joining(" ")),
                         components.stream()
-                                .filter(one -> one.unit().isEmpty())
+                                .filter(Component::isStaticPod)
                                 .map(Component::name)
                                 .collect(Collectors.joining(" ")))
                 .run("restart", Boolean.toString(isEtcdHealthy));
@@ -219,7 +223,7 @@ public record Restart(StepContext context, List<String> names) {
     }
 
     private void await(Component component, Duration limit) {
-        List<StartupWatch> watches = component.unit().isEmpty()
+        List<StartupWatch> watches = component.isStaticPod()
                 ? StartupWatch.ofStaticPod(context.scripts(), component.name())
                 : List.of(StartupWatch.ofUnit(
                         context.scripts(), component.unit().replaceFirst("(\\.service)?$", ".service")));

@@ -46,6 +46,12 @@ public record StepContext(
         return new StepContext(plan, step, other, access, folder, waiting);
     }
 
+    /** Whether the host runs neither the control plane nor etcd. */
+    public boolean isOnWorker() {
+        return access.hosts().workers().stream()
+                .anyMatch(worker -> worker.name().equals(host));
+    }
+
     /** The host, with root permissions. */
     public ConnectedHost root() {
         return access.hosts().get(host).asRoot();

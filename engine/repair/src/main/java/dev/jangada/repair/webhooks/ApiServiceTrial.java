@@ -43,14 +43,10 @@ final class ApiServiceTrial {
                                     namespace.at("/metadata/name").asText(), why))
                             .stream())
                     .findFirst();
-            var extension = new Extension(
-                    Extension.API_SERVICES,
+            var extension = Extension.ofApiService(
                     service.at("/metadata/name").asText(),
-                    "",
                     service.at("/spec/service/namespace").asText() + "/"
-                            + service.at("/spec/service/name").asText(),
-                    "",
-                    0);
+                            + service.at("/spec/service/name").asText());
             exit.or(() -> stuck)
                     .ifPresent(evidence -> found.add(new Blockade(extension, evidence, exit.isPresent(), List.of())));
         }

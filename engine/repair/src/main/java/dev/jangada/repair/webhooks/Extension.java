@@ -26,6 +26,11 @@ record Extension(
     /** With its usual timeout, a backend that drops packets would still delay each request for too long to renew a lease. */
     private static final int SUSPENDED_TIMEOUT_SECONDS = 1;
 
+    static Extension ofApiService(String name, String backend) {
+        return new Extension(
+                API_SERVICES, name, /* webhook= */ "", backend, /* failurePolicy= */ "", /* timeoutSeconds= */ 0);
+    }
+
     boolean isWebhook() {
         return !webhook.isEmpty();
     }

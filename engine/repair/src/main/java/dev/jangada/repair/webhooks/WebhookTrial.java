@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -203,24 +204,25 @@ final class WebhookTrial {
             request.send().run();
             return Optional.empty();
         } catch (Problem refused) {
-            String error = String.valueOf(refused.localized().arguments().getLast());
-            return CALL_FAILED
-                    .matcher(error)
-                    .results()
-                    .findFirst()
-                    .flatMap(failed -> webhooks.stream()
-                            .filter(hook -> hook.intercepts(request.resource()))
-                            .map(Webhook::extension)
-                            .filter(hook -> hook.webhook().equals(failed.group(1)))
-                            .filter(hook -> request.backend().stream().allMatch(hook.backend()::equals))
-                            .findFirst()
-                            .map(hook -> new Blockade(
-                                    hook,
-                                    WebhookMessage.DRY_RUN_FAILED.of(
-                                            request.purpose(), error.substring(failed.start())),
-                                    true,
-                                    sameBackend(hook))));
+            return blockade(
+                    request, String.valueOf(refused.localized().arguments().getLast()));
         }
+    }
+
+    private Optional<Blockade> blockade(Request request, String error) {
+        Matcher failed = CALL_FAILED.matcher(error);
+        if (!failed.find()) {
+            return Optional.empty();
+        }
+        LocalizedMessage evidence =
+                WebhookMessage.DRY_RUN_FAILED.of(request.purpose(), error.substring(failed.start()));
+        return webhooks.stream()
+                .filter(hook -> hook.intercepts(request.resource()))
+                .map(Webhook::extension)
+                .filter(hook -> hook.webhook().equals(failed.group(1)))
+                .filter(hook -> request.backend().stream().allMatch(hook.backend()::equals))
+                .findFirst()
+                .map(hook -> new Blockade(hook, evidence, /* isOutage= */ true, sameBackend(hook)));
     }
 
     private List<Extension> sameBackend(Extension failed) {

@@ -49,7 +49,6 @@ case $verb in
   is-done) answer [ -e "$state/$step.done" ] ;;
   begin) save "$state/$step.begun" </dev/null ;;
   finish) save "$state/$step.done" </dev/null ;;
-  keep) for path; do keep "$path"; done ;;
   make-place)
     make_directory "${1%/*}"
     keep "$1"
