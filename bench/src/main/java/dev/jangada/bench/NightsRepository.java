@@ -123,7 +123,11 @@ record NightsRepository(Path folder) {
                                                                     .toString(),
                                                             summary.finished().toString()));
                                     return new VolumeRun.Stored(
-                                            inner.save(FileKind.SNAPSHOT, document.bytes()), summary, 0, List.of());
+                                            inner.save(FileKind.SNAPSHOT, document.bytes()),
+                                            summary,
+                                            0,
+                                            List.of(),
+                                            List.of());
                                 })
                                 .toList());
             }
@@ -179,16 +183,8 @@ record NightsRepository(Path folder) {
             try (DirectoryWriter data = writer.root().directory(VolumeContent.DATA, attributes)) {
                 data.file("file", attributes, content);
             }
-            return writer.finish(new VolumeRecord(
-                    summary(new VolumeName("shop", "data-" + number), backup),
-                    Optional.empty(),
-                    Optional.empty(),
-                    "node1",
-                    Optional.empty(),
-                    0,
-                    "",
-                    List.of(),
-                    List.of()));
+            return writer.finish(VolumeRecord.withoutClaim(
+                    summary(new VolumeName("shop", "data-" + number), backup), "node1", List.of(), List.of()));
         }
     }
 

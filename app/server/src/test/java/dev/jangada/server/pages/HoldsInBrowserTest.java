@@ -80,16 +80,7 @@ class HoldsInBrowserTest {
                 }
                 var summary =
                         new VolumeSummary(DATABASE, VolumeMethod.FILES, Consistency.LIVE, false, now, now, 1, bytes);
-                stored = writer.finish(new VolumeRecord(
-                        summary,
-                        Optional.empty(),
-                        Optional.empty(),
-                        "node1",
-                        Optional.empty(),
-                        0,
-                        "",
-                        List.of(),
-                        List.of()));
+                stored = writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of()));
             }
             store.runs()
                     .add(new VolumeRun(

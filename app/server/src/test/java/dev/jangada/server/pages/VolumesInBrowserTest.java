@@ -102,16 +102,7 @@ class VolumesInBrowserTest {
                         now,
                         MANY_FILES + 3,
                         2526);
-                stored = writer.finish(new VolumeRecord(
-                        summary,
-                        Optional.empty(),
-                        Optional.empty(),
-                        "node1",
-                        Optional.empty(),
-                        0,
-                        "",
-                        List.of(),
-                        List.of(warning)));
+                stored = writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of(warning)));
             }
             var gap = new VolumeRun.Missing(
                     new VolumeName("wiki", "pages"), new Remark("markup", SampleCluster.MARKUP, SampleCluster.MARKUP));

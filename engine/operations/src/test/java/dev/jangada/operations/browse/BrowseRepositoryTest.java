@@ -217,16 +217,7 @@ class BrowseRepositoryTest {
                     backup.time(),
                     1,
                     1);
-            return writer.finish(new VolumeRecord(
-                    summary,
-                    Optional.empty(),
-                    Optional.empty(),
-                    "node1",
-                    Optional.empty(),
-                    0,
-                    "",
-                    List.of(),
-                    List.of()));
+            return writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of()));
         }
     }
 }

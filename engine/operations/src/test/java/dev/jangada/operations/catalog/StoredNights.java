@@ -217,16 +217,7 @@ public final class StoredNights implements AutoCloseable {
                         time.plusSeconds(60),
                         1,
                         content.length);
-                stored.add(writer.finish(new VolumeRecord(
-                        summary,
-                        Optional.empty(),
-                        Optional.empty(),
-                        "node1",
-                        Optional.empty(),
-                        0,
-                        "",
-                        List.of(),
-                        List.of())));
+                stored.add(writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of())));
             }
             time = time.plusSeconds(60);
         }

@@ -172,16 +172,7 @@ class VolumeCheckTest {
                     TIME,
                     FILES,
                     (long) FILES * FILE_BYTES);
-            volume = writer.finish(new VolumeRecord(
-                    summary,
-                    Optional.empty(),
-                    Optional.empty(),
-                    "node1",
-                    Optional.empty(),
-                    0,
-                    "",
-                    List.of(),
-                    List.of()));
+            volume = writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of()));
         }
         var _ = new VolumeStore(stored.repository())
                 .runs()

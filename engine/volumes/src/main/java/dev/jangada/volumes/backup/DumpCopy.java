@@ -43,29 +43,21 @@ record DumpCopy(RunContext run, Dump dump) {
             OptionalLong previousBytes = previous.stream()
                     .mapToLong(backup -> backup.summary().bytes())
                     .findFirst();
-            Stored stored = writer.finish(new VolumeRecord(
-                    new VolumeSummary(
-                            dump.name(),
-                            VolumeMethod.DUMP,
-                            Consistency.DUMP,
-                            false,
-                            started,
-                            run.clock().instant(),
-                            1,
-                            output.bytes()),
-                    Optional.empty(),
-                    Optional.empty(),
-                    "",
-                    Optional.empty(),
-                    0,
-                    "",
-                    List.of(new StoredDump(
-                            file,
-                            output.container().pod(),
-                            output.container().name(),
-                            output.bytes(),
-                            output.confirmsEnd())),
-                    output.warnings(previousBytes).stream().map(Remark::of).toList()));
+            var summary = new VolumeSummary(
+                    dump.name(),
+                    VolumeMethod.DUMP,
+                    Consistency.DUMP,
+                    /* withHooks= */ false,
+                    started,
+                    run.clock().instant(),
+                    /* files= */ 1,
+                    output.bytes());
+            var storedDump = new StoredDump(
+                    file, output.container().pod(), output.container().name(), output.bytes(), output.confirmsEnd());
+            List<Remark> warnings =
+                    output.warnings(previousBytes).stream().map(Remark::of).toList();
+            Stored stored =
+                    writer.finish(VolumeRecord.withoutClaim(summary, /* node= */ "", List.of(storedDump), warnings));
             return new Result(
                     stored,
                     dump.command().claimsCoveredBy(output.container().pod()).stream()

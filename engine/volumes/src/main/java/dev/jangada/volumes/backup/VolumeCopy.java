@@ -226,26 +226,11 @@ final class VolumeCopy {
             database.ifPresent(found -> warnings.add(found.copiedLive(
                     planned.claim(), start.users().stream().map(KubeObject::of).toList())));
         }
-        previous.map(backup -> backup.summary().files())
-                .filter(before -> before > 0 && tree.files() == 0)
-                .ifPresent(before -> warnings.add(LocalizedMessage.of(
-                        VolumeBackupMessage.NOW_EMPTY,
-                        before,
-                        path.path(),
-                        path.host().node())));
-        tree.skipped().examples().stream()
-                .filter(SOCKET_NAME.asMatchPredicate().negate())
-                .findFirst()
-                .ifPresent(example -> warnings.add(LocalizedMessage.of(
-                        VolumeBackupMessage.ENTRIES_SKIPPED, tree.skipped().count(), example)));
-        if (planned.source().nodePath().isPresent() && !path.isMountPoint()) {
-            path.wholeSystemDirectory()
-                    .ifPresent(directory ->
-                            warnings.add(LocalizedMessage.of(VolumeBackupMessage.NOT_RESTORABLE_IN_PLACE, directory)));
-        }
+        warnAboutFiles(tree, path);
         Optional<LocalizedMessage> missing =
                 VolumeRemarks.missing(tree, path.host().node());
-        // Only for restores, whose plans show these. An earlier release has no other way to learn of excluded paths.
+        // Only the record has these, for the plans of restores.
+        // Earlier releases have no other way to learn of excluded paths.
         List<Remark> notes = Stream.concat(missing.stream(), VolumeRemarks.excluded(excluded).stream())
                 .map(Remark::of)
                 .toList();
@@ -272,9 +257,27 @@ final class VolumeCopy {
                 Stream.concat(others.stream(), notes.stream()).toList(),
                 excluded,
                 path.diskMountPoint()));
-        return new Result(
-                new Stored(stored.snapshot(), stored.summary(), stored.addedBytes(), others, stored.holds()),
-                missing.map(Remark::of));
+        return new Result(stored.withWarnings(others), missing.map(Remark::of));
+    }
+
+    private void warnAboutFiles(CapturedTree tree, VolumePath path) {
+        previous.map(backup -> backup.summary().files())
+                .filter(before -> before > 0 && tree.files() == 0)
+                .ifPresent(before -> warnings.add(LocalizedMessage.of(
+                        VolumeBackupMessage.NOW_EMPTY,
+                        before,
+                        path.path(),
+                        path.host().node())));
+        tree.skipped().examples().stream()
+                .filter(SOCKET_NAME.asMatchPredicate().negate())
+                .findFirst()
+                .ifPresent(example -> warnings.add(LocalizedMessage.of(
+                        VolumeBackupMessage.ENTRIES_SKIPPED, tree.skipped().count(), example)));
+        if (planned.source().nodePath().isPresent() && !path.isMountPoint()) {
+            path.wholeSystemDirectory()
+                    .ifPresent(directory ->
+                            warnings.add(LocalizedMessage.of(VolumeBackupMessage.NOT_RESTORABLE_IN_PLACE, directory)));
+        }
     }
 
     private Consistency consistency(CapturedTree tree, boolean hasDatabase, Start start) {

@@ -35,7 +35,10 @@ final class WorkerSession implements AutoCloseable {
     private final JobPod pod;
     private final PodCommand command;
     private final InputStream replies;
-    private boolean isWaiting = true;
+
+    /** False during a request, and for good after one has failed. */
+    private boolean isIdle = true;
+
     private long usedAt = System.nanoTime();
 
     /** Starts a worker, which expects {@link Request.Open}. */
@@ -47,7 +50,7 @@ final class WorkerSession implements AutoCloseable {
 
     /** Whether it can take another request in this Pod. */
     boolean isReadyIn(JobPod current) {
-        return current.equals(pod) && isWaiting && System.nanoTime() - usedAt < MAX_IDLE_TIME.toNanos();
+        return current.equals(pod) && isIdle && System.nanoTime() - usedAt < MAX_IDLE_TIME.toNanos();
     }
 
     /**
@@ -56,7 +59,7 @@ final class WorkerSession implements AutoCloseable {
      * @throws Problem if the worker has failed or was lost
      */
     <T extends Reply> T ask(Request request, Class<T> result, Transfer.Progress progress) {
-        isWaiting = false;
+        isIdle = false;
         byte[] line = WorkerProtocol.line(request);
         Reply last = pod.guarded(() -> {
             command.send(line, line.length);
@@ -72,7 +75,7 @@ final class WorkerSession implements AutoCloseable {
         if (last instanceof Reply.Failed failed) {
             throw failed.problem();
         }
-        isWaiting = true;
+        isIdle = true;
         usedAt = System.nanoTime();
         return result.cast(last);
     }

@@ -7,6 +7,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.maintenance.VolumeHistory.VolumeKey;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -105,7 +106,7 @@ public record VolumeForgetter(
                         || !newest.getOrDefault(volume.name(), Instant.MIN).isAfter(volume.time()))
                 .map(VolumeBackup::name)
                 .collect(Collectors.toSet());
-        Set<List<Object>> unrecorded = keys(removed.stream()
+        Set<VolumeKey> unrecorded = keys(removed.stream()
                 .filter(volume -> recordedUntil
                         .filter(volume.summary().finished()::isAfter)
                         .isPresent())
@@ -113,8 +114,8 @@ public record VolumeForgetter(
         if (affected.isEmpty() && unrecorded.isEmpty()) {
             return List.of();
         }
-        Set<List<Object>> keptKeys = keys(kept);
-        Set<List<Object>> removedKeys = keys(removed);
+        Set<VolumeKey> keptKeys = keys(kept);
+        Set<VolumeKey> removedKeys = keys(removed);
         Set<Optional<Id>> losing =
                 removed.stream().map(volume -> volume.origin().backup()).collect(Collectors.toSet());
         var shortened = new ArrayList<VolumeRemoval.ShortenedRun>();
@@ -129,11 +130,10 @@ public record VolumeForgetter(
                 // What a kept backup has lost in another way stays in its record.
                 Set<VolumeName> without = run.stored().stream()
                         .map(VolumeRun.Stored::summary)
-                        .filter(volume ->
-                                affected.contains(volume.name()) || unrecorded.contains(VolumeHistory.key(volume)))
+                        .filter(volume -> affected.contains(volume.name()) || unrecorded.contains(VolumeKey.of(volume)))
                         .filter(volume -> isOwned
-                                ? removedKeys.contains(VolumeHistory.key(volume))
-                                : !keptKeys.contains(VolumeHistory.key(volume)))
+                                ? removedKeys.contains(VolumeKey.of(volume))
+                                : !keptKeys.contains(VolumeKey.of(volume)))
                         .map(VolumeSummary::name)
                         .collect(Collectors.toSet());
                 if (!without.isEmpty()) {
@@ -144,10 +144,8 @@ public record VolumeForgetter(
         return shortened;
     }
 
-    private static Set<List<Object>> keys(List<VolumeBackup> volumes) {
-        return volumes.stream()
-                .map(volume -> VolumeHistory.key(volume.summary()))
-                .collect(Collectors.toSet());
+    private static Set<VolumeKey> keys(List<VolumeBackup> volumes) {
+        return volumes.stream().map(volume -> VolumeKey.of(volume.summary())).collect(Collectors.toSet());
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
+import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
@@ -63,9 +64,9 @@ public final class VolumeHistory {
 
     /** A rewritten record can exist beside the one that it replaces, which names more volumes: in a second repository, or after a kill. */
     private static List<VolumeRuns.Entry> withoutReplaced(List<VolumeRuns.Entry> runs) {
-        var current = new LinkedHashMap<List<Object>, VolumeRuns.Entry>();
+        var current = new LinkedHashMap<RunKey, VolumeRuns.Entry>();
         runs.forEach(run -> current.merge(
-                List.of(run.origin(), run.time()),
+                new RunKey(run.origin(), run.time()),
                 run,
                 (one, other) -> one.volumes() <= other.volumes() ? one : other));
         return List.copyOf(current.values());
@@ -234,10 +235,10 @@ public final class VolumeHistory {
                 }
             }
             List<VolumeRun.Stored> stored = record.map(VolumeRun::stored).orElse(List.of());
-            Set<List<Object>> existing = existing(run);
+            Set<VolumeKey> existing = existing(run);
             for (int i = 0; i < stored.size(); i++) {
                 VolumeSummary volume = stored.get(i).summary();
-                if (existing.contains(key(volume))) {
+                if (existing.contains(VolumeKey.of(volume))) {
                     continue;
                 }
                 var loss = new Loss(run.id(), i, Optional.of(volume.name()));
@@ -281,16 +282,21 @@ public final class VolumeHistory {
         return runsWithLoss;
     }
 
-    private Set<List<Object>> existing(VolumeRuns.Entry run) {
+    private Set<VolumeKey> existing(VolumeRuns.Entry run) {
         return byBackup.getOrDefault(run.origin().backup(), List.of()).stream()
-                .map(volume -> key(volume.summary()))
+                .map(volume -> VolumeKey.of(volume.summary()))
                 .collect(Collectors.toSet());
     }
 
     /** Identifies a volume backup among those of its run. A copy has another snapshot ID. */
-    static List<Object> key(VolumeSummary volume) {
-        return List.of(volume.name(), volume.started());
+    record VolumeKey(VolumeName name, Instant started) {
+        static VolumeKey of(VolumeSummary volume) {
+            return new VolumeKey(volume.name(), volume.started());
+        }
     }
+
+    /** Identifies a run. Its record gets another snapshot ID when it is rewritten. */
+    private record RunKey(Origin origin, Instant time) {}
 
     /** The record of a run; empty if it is damaged. */
     Optional<VolumeRun> read(VolumeRuns.Entry run) {

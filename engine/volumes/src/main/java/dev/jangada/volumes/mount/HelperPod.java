@@ -8,8 +8,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** A Pod that does nothing, so that the kubelet mounts PVCs on a node. Closing it deletes the Pod. */
 public final class HelperPod implements AutoCloseable {
@@ -21,20 +19,14 @@ public final class HelperPod implements AutoCloseable {
 
     private final VolumeApi api;
     private final HelperPodSpec spec;
-    private final Consumer<ObjectNode> delete;
+    private final TemporaryObjects temporary;
     private ObjectNode pod;
 
-    /**
-     * Follows a Pod that the caller has created from {@link HelperPodSpec#manifest}.
-     *
-     * @param pod at least its metadata
-     * @param delete called by {@link #close}
-     */
-    public HelperPod(VolumeApi api, HelperPodSpec spec, ObjectNode pod, Consumer<ObjectNode> delete) {
-        this.api = api;
+    private HelperPod(TemporaryObjects temporary, HelperPodSpec spec, ObjectNode pod) {
+        this.api = temporary.api();
         this.spec = spec;
         this.pod = pod;
-        this.delete = delete;
+        this.temporary = temporary;
     }
 
     /**
@@ -43,21 +35,20 @@ public final class HelperPod implements AutoCloseable {
      * @throws Problem if the API server refuses it
      */
     public static HelperPod create(TemporaryObjects temporary, NodeHosts hosts, HelperPodSpec spec) {
-        ObjectNode pod = create(spec.manifest(hosts), manifest -> temporary.create(VolumeApi.POD, manifest));
-        return new HelperPod(temporary.api(), spec, pod, last -> temporary.remove(VolumeApi.POD, last));
+        return new HelperPod(temporary, spec, createPod(temporary, spec.manifest(hosts)));
     }
 
     /** Creates the Pod of a manifest. If a LimitRange refuses its resources, it gets the defaults of the LimitRange. */
-    public static ObjectNode create(ObjectNode manifest, UnaryOperator<ObjectNode> create) {
+    private static ObjectNode createPod(TemporaryObjects temporary, ObjectNode manifest) {
         try {
-            return create.apply(manifest);
+            return temporary.create(VolumeApi.POD, manifest);
         } catch (Problem refusal) {
             // Source: the messages of the LimitRanger admission plugin.
             if (!String.valueOf(refusal.getMessage()).matches("(?s).* (usage|request ratio) per (Container|Pod) .*")) {
                 throw refusal;
             }
             manifest.withObject("/spec/containers/0").remove("resources");
-            return create.apply(manifest);
+            return temporary.create(VolumeApi.POD, manifest);
         }
     }
 
@@ -140,6 +131,6 @@ public final class HelperPod implements AutoCloseable {
 
     @Override
     public void close() {
-        delete.accept(pod);
+        temporary.remove(VolumeApi.POD, pod);
     }
 }

@@ -1,11 +1,13 @@
 package dev.jangada.volumes.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.Quantity;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.SystemDirectories;
@@ -54,12 +56,14 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
     }
 
     private static Optional<String> node(Copy copy) {
-        return copy.node()
-                .or(() -> copy.users().stream()
-                        .map(KubeObject::tree)
-                        .filter(Pods::isRunning)
-                        .findFirst()
-                        .map(Pods::node));
+        return copy.node().or(() -> runningPod(copy).map(Pods::node));
+    }
+
+    private static Optional<ObjectNode> runningPod(Copy copy) {
+        return copy.users().stream()
+                .map(KubeObject::tree)
+                .filter(Pods::isRunning)
+                .findFirst();
     }
 
     /** The volumes of a plan with their capacities, without a look at the nodes. */
@@ -70,21 +74,17 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
 
     private static Content look(Copy copy, NodeHosts hosts, SystemDirectories system) {
         try {
-            return directory(copy, hosts, system)
-                    .filter(path -> !path.isBlock())
-                    .map(path -> {
-                        Optional<Long> used = path.host().usedBytes(path.path());
-                        boolean needsDump = copy.consistency() == Consistency.LIVE
-                                && copy.users().stream().noneMatch(DatabaseDump::isIn);
-                        return new Content(
-                                copy,
-                                used.orElseGet(() -> capacity(copy)),
-                                used.isPresent(),
-                                needsDump
-                                        ? path.host().databaseFile(path.path()).flatMap(Database::of)
-                                        : Optional.empty());
-                    })
-                    .orElseGet(() -> unseen(copy));
+            Optional<VolumePath> found = directory(copy, hosts, system);
+            if (found.isEmpty() || found.get().isBlock()) {
+                return unseen(copy);
+            }
+            VolumePath path = found.get();
+            Optional<Long> used = path.host().usedBytes(path.path());
+            boolean needsDump = copy.consistency() == Consistency.LIVE
+                    && copy.users().stream().noneMatch(DatabaseDump::isIn);
+            Optional<Database> undumped =
+                    needsDump ? path.host().databaseFile(path.path()).flatMap(Database::of) : Optional.empty();
+            return new Content(copy, used.orElseGet(() -> capacity(copy)), used.isPresent(), undumped);
         } catch (Problem reportedByTheBackup) {
             return unseen(copy);
         }
@@ -92,15 +92,13 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
 
     private static Optional<VolumePath> directory(Copy copy, NodeHosts hosts, SystemDirectories system) {
         JsonNode volume = copy.volume().tree();
-        return copy.node()
-                .map(hosts::connect)
-                .filter(host -> !VolumePath.needsPod(host, volume))
-                .map(host -> VolumePath.onNode(host, volume, system))
-                .or(() -> copy.users().stream()
-                        .map(KubeObject::tree)
-                        .filter(Pods::isRunning)
-                        .findFirst()
-                        .map(pod -> VolumePath.ofPod(hosts, pod, volume, system)));
+        if (copy.node().isPresent()) {
+            NodeHost host = hosts.connect(copy.node().get());
+            if (!VolumePath.needsPod(host, volume)) {
+                return Optional.of(VolumePath.onNode(host, volume, system));
+            }
+        }
+        return runningPod(copy).map(pod -> VolumePath.ofPod(hosts, pod, volume, system));
     }
 
     private static Content unseen(Copy copy) {

@@ -28,7 +28,11 @@ public final class LostDirectory {
             BoundVolume volume,
             VolumeBackup backup) {
         system.check(volume.volume().name(), path, host.kubeletRoot());
-        this.files = new VolumeFiles(storage, new VolumePath(host, path, false, false), volume.pvc(), volume.volume());
+        this.files = new VolumeFiles(
+                storage,
+                new VolumePath(host, path, /* isMountPoint= */ false, /* isBlock= */ false),
+                volume.pvc(),
+                volume.volume());
         this.backup = NodeVolumes.describe(backup.id(), backup.summary());
         var _ = files.checkTarget(this.backup);
     }

@@ -120,17 +120,24 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             writer.root().entry(tree.node());
             Consistency consistency = tree.changed().isEmpty() ? Consistency.UNCHANGED : Consistency.LIVE;
             var summary = new VolumeSummary(
-                    name, VolumeMethod.FILES, consistency, false, started, Instant.now(), tree.files(), tree.bytes());
+                    name,
+                    VolumeMethod.FILES,
+                    consistency,
+                    /* withHooks= */ false,
+                    started,
+                    Instant.now(),
+                    tree.files(),
+                    tree.bytes());
             VolumeRun.Stored stored = writer.finish(new VolumeRecord(
                     summary,
                     Optional.of(pvc),
                     Optional.of(volume),
                     path.host().node(),
-                    Optional.empty(),
+                    /* pod= */ Optional.empty(),
                     tree.changed().count(),
                     tree.fingerprint(),
-                    List.of(),
-                    List.of(),
+                    /* dumps= */ List.of(),
+                    /* warnings= */ List.of(),
                     excluded,
                     path.diskMountPoint()));
             return NodeVolumes.describe(stored.snapshot(), summary);

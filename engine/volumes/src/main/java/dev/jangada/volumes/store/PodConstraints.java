@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.KubeObject;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The parts of a Pod that decide where its volumes are provisioned and who owns their files.
@@ -28,16 +26,5 @@ public record PodConstraints(String pod, ObjectNode spec) {
             }
         }
         return new PodConstraints(pod.name(), spec.retain(SPEC_FIELDS));
-    }
-
-    /** The group that the kubelet gives the files. */
-    public OptionalLong fsGroup() {
-        JsonNode group = spec.at("/securityContext/fsGroup");
-        return group.isIntegralNumber() ? OptionalLong.of(group.asLong()) : OptionalLong.empty();
-    }
-
-    /** The SELinux label that the container runtime gives the files. */
-    public Optional<JsonNode> seLinuxOptions() {
-        return Optional.of(spec.at("/securityContext/seLinuxOptions")).filter(JsonNode::isObject);
     }
 }

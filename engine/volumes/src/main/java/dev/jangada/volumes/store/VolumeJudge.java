@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.backup.holds.BackupJudge;
 import dev.jangada.backup.holds.ClockDoubt;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.holds.OpenHolds;
 import dev.jangada.kube.model.KubeObject;
@@ -55,13 +56,7 @@ final class VolumeJudge {
         Lineage before = last.lineage();
         OpenHolds holds = earlierHolds(last, now);
         boolean wasLost = holds.needAttention();
-        holds.replace(hold -> Optional.of(hold)
-                .filter(_ -> !hold.needsAttention()
-                        || cluster(last)
-                                .holds()
-                                .copy(hold)
-                                .filter(held -> hasReturned(held, record, content, last))
-                                .isEmpty()));
+        holds.replace(hold -> isResolved(hold, record, content, last) ? Optional.empty() : Optional.of(hold));
         boolean isReplaced = isOtherClaim(last, record);
         Optional<Instant> replaced = before.replaced().filter(_ -> !isReplaced);
         int turnovers = before.turnovers();
@@ -70,16 +65,9 @@ final class VolumeJudge {
                         >= last.summary().bytes()) {
             turnovers = turnovers(last, content);
         } else if (last.summary().bytes() > 0) {
-            HoldReason reason = isReplaced && hasReturned(last, record, content, last)
-                    ? HoldReason.RECREATED
-                    : reason(
-                            isReplaced,
-                            wasLost
-                                    || isCache(last)
-                                    || (!isReplaced
-                                            && record.summary().bytes() * BackupJudge.LOSS_FACTOR
-                                                    >= stillIncluded(last, record))
-                                    || (isReplaced && isReused(before, now)));
+            HoldReason reason = isReplaced
+                    ? reasonOfReplacement(last, record, content, wasLost)
+                    : reasonOfShrinking(last, record, wasLost);
             holds.renew(last.name().toString(), reason, VolumeHolds.copyOf(last));
             if (isReplaced && reason != HoldReason.RECREATED) {
                 replaced = Optional.of(now);
@@ -92,6 +80,16 @@ final class VolumeJudge {
         // The age of a volume from a version without a lineage is unknown, so it must not count as short-lived.
         Instant firstSeen = Collections.min(List.of(created, before.firstSeen().orElse(Instant.EPOCH)));
         return new Lineage(before.sequence() + 1, Optional.of(firstSeen), replaced, turnovers, holds.all());
+    }
+
+    /** Whether a hold needs attention, and the new backup has its data again. */
+    private boolean isResolved(Hold hold, VolumeRecord record, VolumeContent content, VolumeBackup last) {
+        return hold.needsAttention()
+                && cluster(last)
+                        .holds()
+                        .copy(hold)
+                        .filter(held -> hasReturned(held, record, content, last))
+                        .isPresent();
     }
 
     private OpenHolds earlierHolds(VolumeBackup last, Instant now) {
@@ -142,11 +140,28 @@ final class VolumeJudge {
                         .orElse(0L);
     }
 
-    private static HoldReason reason(boolean isReplaced, boolean isExpected) {
-        if (isExpected) {
-            return HoldReason.TRANSIENT;
+    /**
+     * Why the last backup is held if the PVC has a new UID.
+     *
+     * @param wasLost whether an earlier loss needed attention when this backup began
+     */
+    private HoldReason reasonOfReplacement(
+            VolumeBackup last, VolumeRecord record, VolumeContent content, boolean wasLost) {
+        if (hasReturned(last, record, content, last)) {
+            return HoldReason.RECREATED;
         }
-        return isReplaced ? HoldReason.REPLACED : HoldReason.SHRUNK;
+        boolean isExpected = wasLost
+                || isCache(last)
+                || isReused(last.lineage(), record.summary().started());
+        return isExpected ? HoldReason.TRANSIENT : HoldReason.REPLACED;
+    }
+
+    /** Why the last backup is held if the same PVC has much less data. Paths that are excluded now are no loss. */
+    private HoldReason reasonOfShrinking(VolumeBackup last, VolumeRecord record, boolean wasLost) {
+        boolean isExpected = wasLost
+                || isCache(last)
+                || record.summary().bytes() * BackupJudge.LOSS_FACTOR >= stillIncluded(last, record);
+        return isExpected ? HoldReason.TRANSIENT : HoldReason.SHRUNK;
     }
 
     /** A name that gets a new PVC with other files every few days is used for one job at a time. */

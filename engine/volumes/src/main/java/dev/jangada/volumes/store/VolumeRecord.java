@@ -38,29 +38,21 @@ public record VolumeRecord(
         warnings = List.copyOf(warnings);
     }
 
-    /** A record without excluded paths and a mount point. */
-    public VolumeRecord(
-            VolumeSummary summary,
-            Optional<KubeObject> claim,
-            Optional<KubeObject> volume,
-            String node,
-            Optional<PodConstraints> pod,
-            long changedFiles,
-            String fingerprint,
-            List<StoredDump> dumps,
-            List<Remark> warnings) {
-        this(
+    /** A record without a PVC, a PersistentVolume or a Pod, such as that of a dump. */
+    public static VolumeRecord withoutClaim(
+            VolumeSummary summary, String node, List<StoredDump> dumps, List<Remark> warnings) {
+        return new VolumeRecord(
                 summary,
-                claim,
-                volume,
+                /* claim= */ Optional.empty(),
+                /* volume= */ Optional.empty(),
                 node,
-                pod,
-                changedFiles,
-                fingerprint,
+                /* pod= */ Optional.empty(),
+                /* changedFiles= */ 0,
+                /* fingerprint= */ "",
                 dumps,
                 warnings,
                 ExcludedPaths.NONE,
-                Optional.empty());
+                /* mountPoint= */ Optional.empty());
     }
 
     Optional<String> claimUid() {

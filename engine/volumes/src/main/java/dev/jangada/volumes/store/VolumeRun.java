@@ -96,9 +96,9 @@ public record VolumeRun(
             holds = List.copyOf(holds);
         }
 
-        /** A volume without holds. */
-        public Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings) {
-            this(snapshot, summary, addedBytes, warnings, List.of());
+        /** The same backup with other warnings. */
+        public Stored withWarnings(List<Remark> others) {
+            return new Stored(snapshot, summary, addedBytes, others, holds);
         }
     }
 

@@ -56,7 +56,7 @@ class VolumeExpiryTest {
         var summary = new VolumeSummary(
                 new VolumeName("shop", name), VolumeMethod.FILES, Consistency.LIVE, false, day(day), day(day), 1, 1);
         volumes.add(new VolumeBackup(id(name + day), id(name + day), id("tree"), origin, summary, 0, 0, List.of()));
-        return new VolumeRun.Stored(id(name + day), summary, 0, List.of());
+        return new VolumeRun.Stored(id(name + day), summary, 0, List.of(), List.of());
     }
 
     private void run(int day, List<String> stored, List<String> gaps, boolean isLimited, boolean hasFailed) {

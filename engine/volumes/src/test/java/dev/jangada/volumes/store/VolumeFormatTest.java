@@ -59,14 +59,9 @@ class VolumeFormatTest {
                             6))
                     .isEqualTo(record.summary());
             assertThat(store.content(files).files().read("hello.txt")).hasContent("hello\n");
-            assertThat(record.pod().orElseThrow().fsGroup()).hasValue(2000);
-            assertThat(record.pod()
-                            .orElseThrow()
-                            .seLinuxOptions()
-                            .orElseThrow()
-                            .path("level")
-                            .asText())
-                    .isEqualTo("s0:c1,c2");
+            JsonNode security = record.pod().orElseThrow().spec().path("securityContext");
+            assertThat(security.path("fsGroup").asLong()).isEqualTo(2000);
+            assertThat(security.at("/seLinuxOptions/level").asText()).isEqualTo("s0:c1,c2");
             assertThat(Json.mapper().readTree(RecordJson.write(record))).isEqualTo(json("volume.json"));
             assertThat(VolumeBackup.snapshot(files.origin(), record, files.tree(), Optional.empty(), Optional.empty())
                             .tags())

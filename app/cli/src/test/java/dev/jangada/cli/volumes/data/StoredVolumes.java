@@ -147,8 +147,7 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
                     motd.length + (isDump ? 0 : LOGO.length));
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
-            return writer.finish(new VolumeRecord(
-                    summary, Optional.empty(), Optional.empty(), "node1", Optional.empty(), 0, "", dumps, warnings));
+            return writer.finish(VolumeRecord.withoutClaim(summary, "node1", dumps, warnings));
         }
     }
 }
