@@ -24,13 +24,16 @@ import dev.jangada.problem.Problem;
 import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.repository.Repository;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -182,8 +185,9 @@ public record SnapshotSources(Cluster cluster) {
         }
     }
 
+    /** Follows links, as reading the source does: a data directory or its log is often on another disk. */
     private static void copyFiles(Path from, Path to) {
-        try (Stream<Path> all = Files.walk(from)) {
+        try (Stream<Path> all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             for (Path each : all.toList()) {
                 Path copy = each.equals(from)
                         ? to
@@ -197,7 +201,13 @@ public record SnapshotSources(Cluster cluster) {
                 }
             }
         } catch (IOException e) {
-            throw new Problem(e, ExitCode.FAILED, RecoveryMessage.CANNOT_COPY, from, FileFailure.reason(e));
+            throw cannotCopy(from, e);
+        } catch (UncheckedIOException e) {
+            throw cannotCopy(from, Objects.requireNonNull(e.getCause()));
         }
+    }
+
+    private static Problem cannotCopy(Path from, IOException e) {
+        return new Problem(e, ExitCode.FAILED, RecoveryMessage.CANNOT_COPY, from, FileFailure.reason(e));
     }
 }
