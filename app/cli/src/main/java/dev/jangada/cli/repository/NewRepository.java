@@ -10,6 +10,7 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.versions.VersionedBucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,12 @@ public record NewRepository(
         try {
             Repository.Initialized made = opener.init(passphrase);
             try (Repository repository = made.repository()) {
+                repository
+                        .lockPeriod()
+                        .ifPresent(period -> jangada.globals()
+                                .user()
+                                .notices()
+                                .announce(VersionedBucket.consequence(location.toString(), period.protectFor())));
                 return new NewRepository(
                         repository.configuration().id(), repository.location(), made.atomic(), file, isGenerated);
             }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code jangada repository protect}: sets and renews object locks, as scheduled runs do. */
 @Command(name = "protect")
@@ -32,6 +33,10 @@ final class RepositoryProtectCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
+    /** For {@code jangada setup}, which has shown the consequence and asked already. */
+    @Option(names = "--confirmed", hidden = true)
+    private boolean isConfirmed;
+
     @SuppressWarnings("NullAway.Init") // picocli fills the fields in
     RepositoryProtectCommand(Jangada jangada) {
         this.jangada = jangada;
@@ -43,7 +48,7 @@ final class RepositoryProtectCommand implements Callable<Integer> {
         try (Repository repository = access.open(jangada)) {
             var protect = new ProtectRepository(repository);
             Instant until = protect.plan();
-            protect.firstConsequence().ifPresent(consequence -> {
+            protect.firstConsequence().filter(_ -> !isConfirmed).ifPresent(consequence -> {
                 terminal.note(
                         consequence.message(),
                         consequence.localized().arguments().toArray());

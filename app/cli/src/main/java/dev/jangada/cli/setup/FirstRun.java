@@ -169,6 +169,10 @@ final class FirstRun {
         terminal.say(title);
         terminal.flush();
         arguments.addAll(List.of("--yes", "--lang", terminal.locale().toLanguageTag()));
+        if (title == SetupCommandMessage.STEP_PROTECT) {
+            // Not among the words, because a user who repeats a failed step should be asked.
+            arguments.add("--confirmed");
+        }
         if (terminal.isVerbose() || terminal.isQuiet()) {
             arguments.add(terminal.isVerbose() ? "--verbose" : "--quiet");
         }

@@ -428,8 +428,8 @@ final class SetupCommandTest {
                     String.join("\n", url, s3.accessKey(), s3.secretKey(), "y", "", "y", ""),
                     words("setup -r ~/first --cluster prod"));
             assertThat(dialog.code()).as(dialog.out() + dialog.err()).isZero();
-            assertThat(dialog.err().replaceAll("\\s+", " "))
-                    .contains("nobody can shorten it")
+            assertThat((dialog.out() + dialog.err()).replaceAll("\\s+", " "))
+                    .containsOnlyOnce("nobody can shorten it")
                     .doesNotContain(s3.secretKey());
             assertThat(settings("prod")).content().contains("protectFor: 30d").doesNotContain(s3.secretKey());
             assertThat(run("status -r copy1").out()).contains("protected until");

@@ -14,7 +14,6 @@ import dev.jangada.repository.backend.s3.BucketReader;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.lock.LockWait;
 import dev.jangada.repository.versions.OldVersions;
-import dev.jangada.repository.versions.VersionedBucket;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RepositorySettings;
 import java.nio.file.Path;
@@ -269,7 +268,8 @@ public final class RepositoryOpener {
         }
     }
 
-    Backend connect(RepositoryLocation location) {
+    /** Connects to the storage at a location, without retries. The caller closes it. */
+    public Backend connect(RepositoryLocation location) {
         return user.surroundings().storage().apply(location);
     }
 
@@ -299,7 +299,7 @@ public final class RepositoryOpener {
     }
 
     /**
-     * Creates the user's repository.
+     * Creates the user's repository. If it {@link #locksFiles}, the caller tells the user that this cannot be undone.
      *
      * @param passphrase is not changed; the caller wipes it
      * @throws Problem if it cannot be created
@@ -317,10 +317,7 @@ public final class RepositoryOpener {
                     locking(location, options()),
                     copy().flatMap(_ -> configurationOfFirst()));
             var _ = remembered(location, created.repository());
-            created.repository()
-                    .lockPeriod()
-                    .ifPresent(period -> user.notices()
-                            .announce(VersionedBucket.consequence(location.toString(), period.protectFor())));
+
             warnOfLimits(created.repository());
             return created;
         } catch (Problem problem) {

@@ -22,6 +22,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.versions.VersionedBucket;
+import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RepositorySettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.SettingsAdditions;
@@ -126,6 +127,7 @@ public final class SetupPlanner {
             Optional<Platform> platform = Platform.of(live);
             dialog.onProgress(SetupSummary.cluster(live.provenance(), nodes, platform));
             SetupRepository repository = planRepository();
+            noteConfiguredLocks();
             if (wantsLock(draft().repository())) {
                 values.put(Setting.REPOSITORY_PROTECT_FOR, PROTECT_FOR.toDays() + "d");
             }
@@ -264,10 +266,27 @@ public final class SetupPlanner {
             return false;
         }
         String location = opener.location().toString();
-        Problem consequence = VersionedBucket.consequence(location, PROTECT_FOR);
-        boolean isWanted = dialog.locks(PROTECT_FOR.toDays(), consequence);
-        storageNotes.add(isWanted ? consequence.localized() : LocalizedMessage.of(SetupMessage.COULD_LOCK, location));
+        boolean isWanted = dialog.locks(PROTECT_FOR.toDays(), VersionedBucket.consequence(location, PROTECT_FOR));
+        if (!isWanted) {
+            storageNotes.add(LocalizedMessage.of(SetupMessage.COULD_LOCK, location));
+        }
         return isWanted;
+    }
+
+    /** No question has named the consequence of the locks that the settings ask for, and no later step does. */
+    private void noteConfiguredLocks() {
+        Settings existing = target.existing();
+        existing.repository()
+                .protectFor()
+                .ifPresent(period -> noteLock(draft().repository().location(), period));
+        for (CopySettings copy : existing.copies()) {
+            copy.repository().protectFor().ifPresent(period -> noteLock(RepositoryLocation.parse(copy.url()), period));
+        }
+    }
+
+    private void noteLock(RepositoryLocation location, Duration period) {
+        storageNotes.add(
+                VersionedBucket.consequence(location.toString(), period).localized());
     }
 
     /** A copy that the user asks for must work. One in the settings may be a disk that is not plugged in. */

@@ -115,7 +115,7 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
         if (opener.locksFiles() || !(opener.location() instanceof RepositoryLocation.Bucket bucket)) {
             return false;
         }
-        try (Backend backend = new RetryingBackend(bucket.connect(), RetryPolicy.DEFAULT)) {
+        try (Backend backend = new RetryingBackend(opener.connect(bucket), RetryPolicy.DEFAULT)) {
             return backend.versions().filter(Versions::canLock).isPresent();
         } catch (Problem cannotTell) {
             return false;
@@ -127,7 +127,7 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
         if (!(opener.location() instanceof RepositoryLocation.Rest server)) {
             return Optional.empty();
         }
-        try (Backend backend = new RetryingBackend(server.connect(), RetryPolicy.DEFAULT)) {
+        try (Backend backend = new RetryingBackend(opener.connect(server), RetryPolicy.DEFAULT)) {
             return backend.checkRecentFiles();
         }
     }
