@@ -76,15 +76,19 @@ public final class OwnRecovery implements AutoCloseable {
         Repository repository = cluster.repository().open();
         try {
             StoredEtcdData data = StoredEtcdData.find(cluster, new Backups(repository), name);
-            if (data.revision() < data.snapshot().revision()) {
+            try {
+                if (data.revision() < data.snapshot().revision()) {
+                    throw new Problem(
+                            ExitCode.USAGE,
+                            RecoveryMessage.OWN_EARLIER_REVISION,
+                            from,
+                            data.backup().sourceName());
+                }
+                return new OwnRecovery(cluster, repository, data);
+            } catch (RuntimeException e) {
                 data.close();
-                throw new Problem(
-                        ExitCode.USAGE,
-                        RecoveryMessage.OWN_EARLIER_REVISION,
-                        from,
-                        data.backup().sourceName());
+                throw e;
             }
-            return new OwnRecovery(cluster, repository, data);
         } catch (RuntimeException e) {
             repository.close();
             throw e instanceof Problem problem && problem.message() == BackupMessage.NO_ETCD
