@@ -26,10 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,9 +71,8 @@ record TestFleet(Path folder) {
         UserSetup user = Fleet.in(directory())
                 .member(name)
                 .setup(Map.of("HOME", folder.resolve("home").toString()), Notices.SILENT, UserPrompt.NONE);
-        var none = new ClusterOverrides(
-                Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
-        return new Cluster(user, "jangada 9.9", none, new CommandHints() {
+
+        return new Cluster(user, "jangada 9.9", ClusterOverrides.NONE, new CommandHints() {
             @Override
             public String command(String... words) {
                 return String.join(" ", words);

@@ -273,8 +273,7 @@ final class SampleCluster {
         };
         var settings = new UserSettings(Optional.of(folder.resolve("jangada.yaml")), environment, notices);
         var user = new UserSetup(environment, settings, notices, UserPrompt.NONE);
-        var overrides = new ClusterOverrides(
-                Optional.of(kubeconfig), Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
+        var overrides = ClusterOverrides.ofKubeconfig(Optional.of(kubeconfig));
         return new ServedCluster(
                 new Cluster(user, "test", overrides, new Hints()), allowsChanges, Duration.ofSeconds(8));
     }

@@ -187,13 +187,7 @@ final class SampleFleet {
     }
 
     private Cluster cluster(FleetMember member) {
-        var api = new ClusterOverrides(
-                Optional.of(home.resolve("scratch/kubeconfig")),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                false);
+        var api = ClusterOverrides.ofKubeconfig(Optional.of(home.resolve("scratch/kubeconfig")));
         return new Cluster(
                 member.setup(environment(), Notices.SILENT, UserPrompt.NONE),
                 "0.1.0",

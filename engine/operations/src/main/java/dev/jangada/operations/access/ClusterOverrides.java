@@ -27,28 +27,21 @@ public record ClusterOverrides(
         Optional<Path> tokenFile) {
 
     /** Nothing is passed. */
-    public static final ClusterOverrides NONE = new ClusterOverrides(
-            Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
+    public static final ClusterOverrides NONE = ofKubeconfig(Optional.empty());
 
     public ClusterOverrides {
         namespaces = List.copyOf(namespaces);
     }
 
-    /** With the default namespace of the context, and without a token. */
-    public ClusterOverrides(
-            Optional<Path> kubeconfig,
-            Optional<String> context,
-            List<String> namespaces,
-            Optional<Path> encryptionConfig,
-            Optional<String> etcdPrefix,
-            boolean etcdForce) {
-        this(
+    /** Nothing but a kubeconfig is passed. */
+    public static ClusterOverrides ofKubeconfig(Optional<Path> kubeconfig) {
+        return new ClusterOverrides(
                 kubeconfig,
-                context,
-                namespaces,
-                encryptionConfig,
-                etcdPrefix,
-                etcdForce,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
                 Optional.empty(),
                 Optional.empty());
     }

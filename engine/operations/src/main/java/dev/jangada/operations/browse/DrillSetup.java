@@ -32,9 +32,14 @@ public record DrillSetup(boolean isOfObjects, boolean hasPlace, boolean isSchedu
         return new DrillSetup(
                 isOfObjects,
                 isOfObjects
-                        ? programs(cluster).size() == Program.values().length
+                        ? hasPrograms(cluster)
                         : drill.local() || drill.host().isPresent() || hasHosts,
                 drill.interval().isPresent());
+    }
+
+    /** Whether none of the {@link #programs} is missing. */
+    public static boolean hasPrograms(Cluster cluster) {
+        return programs(cluster).size() == Program.values().length;
     }
 
     /** The programs of a drill that the settings name or this machine has in its {@code PATH}, by their settings. */

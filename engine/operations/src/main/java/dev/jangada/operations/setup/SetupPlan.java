@@ -41,9 +41,7 @@ public final class SetupPlan {
             SetupTarget target,
             Cluster cluster,
             SettingsAdditions settings,
-            SetupRepository repository,
-            SetupCopies copies,
-            Optional<NotifyUrl> typedUrl,
+            SetupFindings found,
             SetupSummary summary,
             RecoverySheet sheet,
             Optional<LocalizedMessage> failedTest,
@@ -51,10 +49,10 @@ public final class SetupPlan {
         this.target = target;
         this.cluster = cluster;
         this.settings = settings;
-        this.repository = repository;
-        this.typedUrl = typedUrl;
+        this.repository = found.repository();
+        this.typedUrl = found.typedUrl();
         this.summary = summary;
-        this.copies = copies;
+        this.copies = found.copies();
         this.sheet = sheet;
         this.failedTest = failedTest;
         this.test = test;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.Platform;
-import dev.jangada.kube.model.Provenance;
 import dev.jangada.notify.Credentials;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
@@ -72,7 +71,7 @@ public final class SetupPlanner {
         this.request = request;
         this.dialog = dialog;
         this.locale = locale;
-        this.target = SetupTarget.find(request, shell.user());
+        this.target = new SetupTargetFinder(request, shell.user()).find();
     }
 
     /**
@@ -139,23 +138,20 @@ public final class SetupPlanner {
             }
             SetupHosts hosts = planHosts(api, nodes, platform);
             SetupVolumes volumes = planVolumes(nodes, hosts);
-            var findings =
-                    new Findings(live.provenance(), nodes, platform, repository, copies, hosts, planNotifications());
+            var findings = new SetupFindings(
+                    live.provenance(),
+                    nodes,
+                    platform,
+                    repository,
+                    copies,
+                    List.copyOf(storageNotes),
+                    hosts,
+                    planNotifications());
             return assemble(findings, volumes, Optional.empty());
         }
     }
 
-    /** @param typedUrl the URL for notifications, if it has no file yet */
-    private record Findings(
-            Provenance server,
-            ClusterNodes nodes,
-            Optional<Platform> platform,
-            SetupRepository repository,
-            SetupCopies copies,
-            SetupHosts hosts,
-            Optional<NotifyUrl> typedUrl) {}
-
-    private SetupPlan assemble(Findings found, SetupVolumes volumes, Optional<LocalizedMessage> failedTest) {
+    private SetupPlan assemble(SetupFindings found, SetupVolumes volumes, Optional<LocalizedMessage> failedTest) {
         sections.remove(Setting.VOLUMES.key());
         volumes.section().ifPresent(section -> sections.set(Setting.VOLUMES.key(), section));
         Cluster cluster = draft();
@@ -163,25 +159,14 @@ public final class SetupPlanner {
                 target,
                 cluster,
                 additions(),
-                found.repository(),
-                found.copies(),
-                found.typedUrl(),
-                new SetupSummary(
-                        target,
-                        cluster,
-                        request.timer(),
-                        found.repository(),
-                        found.copies(),
-                        storageNotes,
-                        found.hosts(),
-                        volumes,
-                        found.platform()),
+                found,
+                new SetupSummary(target, cluster, request.timer(), found, volumes),
                 new RecoverySheet(cluster, target, found.server(), found.nodes().installer(), locale),
                 failedTest,
                 () -> volumes.needsTest() ? test(found, volumes, cluster) : assemble(found, volumes, failedTest));
     }
 
-    private SetupPlan test(Findings found, SetupVolumes volumes, Cluster cluster) {
+    private SetupPlan test(SetupFindings found, SetupVolumes volumes, Cluster cluster) {
         dialog.onProgress(LocalizedMessage.of(SetupMessage.TESTING_JOBS));
         try {
             return assemble(found, volumes.tested(cluster), Optional.empty());
@@ -355,7 +340,7 @@ public final class SetupPlanner {
         }
         if (hosts.hasControlPlane() && SetupDatastore.of(draft(), hosts).isEtcd()) {
             sections.putObject(Setting.DRILL.key());
-        } else if (DrillSetup.programs(draft()).size() == 2) {
+        } else if (DrillSetup.hasPrograms(draft())) {
             // A timer has another PATH.
             DrillSetup.programs(draft()).forEach((setting, file) -> values.put(setting, file.toString()));
         }
@@ -434,8 +419,7 @@ public final class SetupPlanner {
                 .settings();
         Map<String, String> environment =
                 environmentOfRuns(shell.user().environment(), request.timer() != SetupRequest.Timer.NOT_WANTED);
-        var api = new ClusterOverrides(
-                target.kubeconfig(), Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
+        var api = ClusterOverrides.ofKubeconfig(target.kubeconfig());
         return new Cluster(withSettings(shell, settings, environment, prompt), shell.version(), api, shell.hints())
                 .withHosts(new HostOverrides(Optional.empty(), request.hostKeys()));
     }

@@ -60,26 +60,17 @@ public final class SetupSummary {
     private final Optional<Platform> platform;
     private final SetupDatastore datastore;
 
-    SetupSummary(
-            SetupTarget target,
-            Cluster cluster,
-            Timer timer,
-            SetupRepository repository,
-            SetupCopies copies,
-            List<LocalizedMessage> storageNotes,
-            SetupHosts hosts,
-            SetupVolumes volumes,
-            Optional<Platform> platform) {
-        this.platform = platform;
+    SetupSummary(SetupTarget target, Cluster cluster, Timer timer, SetupFindings found, SetupVolumes volumes) {
+        this.platform = found.platform();
         this.target = target;
         this.cluster = cluster;
         this.settings = cluster.settings();
         this.timer = timer;
-        this.repository = repository;
-        this.copies = copies;
-        this.storageNotes = List.copyOf(storageNotes);
+        this.repository = found.repository();
+        this.copies = found.copies();
+        this.storageNotes = found.storageNotes();
         this.recorderObstacle = SetupRepository.recorderObstacle(cluster.repository());
-        this.hosts = hosts;
+        this.hosts = found.hosts();
         this.datastore = SetupDatastore.of(cluster, hosts);
         this.volumes = volumes;
     }
@@ -205,7 +196,7 @@ public final class SetupSummary {
         }
         return off(
                 Layer.DRILL,
-                isOfObjects && DrillSetup.programs(cluster).size() < 2
+                isOfObjects && !DrillSetup.hasPrograms(cluster)
                         ? SetupMessage.NEEDS_PROGRAMS
                         : SetupMessage.OFF_IN_SETTINGS);
     }

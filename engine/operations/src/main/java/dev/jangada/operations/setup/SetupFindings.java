@@ -1,0 +1,23 @@
+package dev.jangada.operations.setup;
+
+import dev.jangada.kube.model.Platform;
+import dev.jangada.kube.model.Provenance;
+import dev.jangada.problem.LocalizedMessage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a setup has found out. The volumes are not part of it, because the test of their Jobs can still change them.
+ *
+ * @param storageNotes what the user should know about object locks
+ * @param typedUrl the URL for notifications, if it has no file yet
+ */
+record SetupFindings(
+        Provenance server,
+        ClusterNodes nodes,
+        Optional<Platform> platform,
+        SetupRepository repository,
+        SetupCopies copies,
+        List<LocalizedMessage> storageNotes,
+        SetupHosts hosts,
+        Optional<NotifyUrl> typedUrl) {}
