@@ -53,22 +53,24 @@ record ServerFileGuard(RancherInstallation server, SavedFiles saved) {
     void requireCurrentToken(ConnectedHost root, List<FileDifference> differences) {
         Optional<String> current =
                 root.files().read(server.tokenFile()).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-        text(server.tokenFile())
-                .filter(token -> !token.isBlank())
-                .map(token -> ServerToken.parse(server.tokenFile(), token))
-                .filter(earlier -> current.filter(now -> !earlier.isIn(now)).isPresent())
-                .flatMap(earlier -> differences.stream()
-                        .map(FileDifference::path)
-                        .filter(path -> text(path).filter(earlier::isIn).isPresent())
-                        .findFirst())
-                .ifPresent(path -> {
-                    throw new Problem(
-                            ExitCode.REFUSED,
-                            HostFilesMessage.EARLIER_TOKEN,
-                            path,
-                            root.name(),
-                            server.platform().title());
-                });
+        String savedToken = text(server.tokenFile()).orElse("");
+        if (savedToken.isBlank()) {
+            return;
+        }
+        ServerToken earlier = ServerToken.parse(server.tokenFile(), savedToken);
+        if (current.isEmpty() || earlier.isIn(current.get())) {
+            return;
+        }
+        for (FileDifference difference : differences) {
+            if (text(difference.path()).filter(earlier::isIn).isPresent()) {
+                throw new Problem(
+                        ExitCode.REFUSED,
+                        HostFilesMessage.EARLIER_TOKEN,
+                        difference.path(),
+                        root.name(),
+                        server.platform().title());
+            }
+        }
     }
 
     private Optional<String> text(String path) {

@@ -29,7 +29,10 @@ public final class ProcedureFinder {
 
     private final HostFinder finder;
     private final ProcedureStore<ProcedurePlan> own;
+
+    /** When each host did not answer, as {@link System#nanoTime}. */
     private final Map<String, Long> silent = new HashMap<>();
+
     private Optional<ProcedureProgress<ProcedurePlan>> last = Optional.empty();
 
     public ProcedureFinder(Cluster cluster) {
@@ -45,18 +48,16 @@ public final class ProcedureFinder {
      */
     public Optional<ProcedureProgress<ProcedurePlan>> find() {
         Optional<ProcedureProgress<ProcedurePlan>> mine = newestLocal();
-        if (mine.filter(ProcedureProgress::isRunning).isPresent()) {
+        if (mine.isPresent() && mine.get().isRunning()) {
             return mine;
         }
         try {
-            last = finder.find()
-                    .flatMap(this::onHosts)
-                    .filter(other ->
-                            mine.filter(known -> !isOutdated(known, other)).isEmpty())
-                    .or(() -> mine);
+            last = newer(mine, finder.find().flatMap(this::onHosts));
         } catch (Problem unusable) {
-            // What went on a moment ago probably still does, and has the time of its last sign.
-            last = last.filter(ProcedureProgress::isRunning).or(() -> mine);
+            // A procedure that ran at the last call probably still does.
+            if (last.isEmpty() || !last.get().isRunning()) {
+                last = mine;
+            }
             if (last.isEmpty()) {
                 throw unusable;
             }
@@ -64,7 +65,7 @@ public final class ProcedureFinder {
         return last;
     }
 
-    /** The state folder holds the procedures of all clusters. */
+    /** The newest procedure of this cluster on this workstation, whose state folder holds those of all clusters. */
     public Optional<ProcedureProgress<ProcedurePlan>> newestLocal() {
         Optional<String> name = finder.user().settings().get().cluster().name();
         Optional<ClusterHosts> cluster = readableHosts();
@@ -79,6 +80,14 @@ public final class ProcedureFinder {
             // The search on the hosts reports it.
             return Optional.empty();
         }
+    }
+
+    private static Optional<ProcedureProgress<ProcedurePlan>> newer(
+            Optional<ProcedureProgress<ProcedurePlan>> mine, Optional<ProcedureProgress<ProcedurePlan>> onHosts) {
+        if (mine.isEmpty()) {
+            return onHosts;
+        }
+        return onHosts.isPresent() && isOutdated(mine.get(), onHosts.get()) ? onHosts : mine;
     }
 
     /** Whether the hosts know more than this machine: of another procedure, or that another workstation has taken this one over. */
@@ -123,13 +132,10 @@ public final class ProcedureFinder {
         try {
             var hosts = HostConnections.connect(
                     List.copyOf(connected.keySet()), List.of(), host -> Objects.requireNonNull(connected.get(host)));
-            newest = HostJournals.newest(hosts, Procedures::readPlan)
-                    .map(ProcedureProgress::of)
-                    .filter(other ->
-                            mine.filter(known -> !isOutdated(known, other)).isEmpty())
-                    .or(() -> mine);
+            newest =
+                    newer(mine, HostJournals.newest(hosts, Procedures::readPlan).map(ProcedureProgress::of));
         } catch (Problem unknown) {
-            if (mine.filter(known -> known.phase().isUnfinished()).isEmpty()) {
+            if (mine.isEmpty() || !mine.get().phase().isUnfinished()) {
                 throw unknown;
             }
         }

@@ -18,33 +18,38 @@ public final class KubeconfigCandidates {
     /** The kubeconfig that kubectl and Jangada would use, and the one that Kubespray has left beside the inventory. */
     public static List<KubeconfigContext> of(ClusterAccess access, Optional<Path> inventory) {
         var found = new ArrayList<KubeconfigContext>();
-        Optional<String> variable = variable(access, "KUBECONFIG");
-        Optional<Path> own = access.kubeconfig()
-                .or(() -> variable(access, "HOME")
-                        .filter(_ -> variable.isEmpty())
-                        .map(home -> Path.of(home, ".kube", "config"))
-                        .filter(Files::exists));
-        own.map(Path::toString)
-                .or(() -> variable)
-                .ifPresent(name -> found.add(new KubeconfigContext(
-                        own, access.kubeAccess(name, Optional.empty()).context(), name)));
-        inventory
-                .map(place -> Files.isDirectory(place) ? place.resolve("artifacts") : place.resolveSibling("artifacts"))
-                .map(artifacts ->
-                        artifacts.resolve("admin.conf").toAbsolutePath().normalize())
-                .filter(Files::exists)
-                .filter(path -> own.filter(
-                                named -> named.toAbsolutePath().normalize().equals(path))
-                        .isEmpty())
-                // A kubeconfig can name programs to run.
-                .filter(path -> TrustedWriters.ofThisUser(access.user().environment())
-                        .untrusted(path)
-                        .isEmpty())
-                .ifPresent(path -> found.add(WorkingKubeconfig.context(path)));
+        Optional<String> variable = access.user().variable("KUBECONFIG");
+        Optional<Path> own = access.kubeconfig();
+        if (own.isEmpty() && variable.isEmpty()) {
+            own = access.user()
+                    .variable("HOME")
+                    .map(home -> Path.of(home, ".kube", "config"))
+                    .filter(Files::exists);
+        }
+        if (own.isPresent() || variable.isPresent()) {
+            String name = own.map(Path::toString).orElseGet(variable::orElseThrow);
+            found.add(new KubeconfigContext(
+                    own, access.kubeAccess(name, Optional.empty()).context(), name));
+        }
+        if (inventory.isPresent()) {
+            Path admin = adminKubeconfig(inventory.get());
+            boolean isOwn =
+                    own.isPresent() && own.get().toAbsolutePath().normalize().equals(admin);
+            // A kubeconfig can name programs to run.
+            if (Files.exists(admin)
+                    && !isOwn
+                    && TrustedWriters.ofThisUser(access.user().environment())
+                            .untrusted(admin)
+                            .isEmpty()) {
+                found.add(WorkingKubeconfig.context(admin));
+            }
+        }
         return found;
     }
 
-    private static Optional<String> variable(ClusterAccess access, String name) {
-        return Optional.ofNullable(access.user().environment().get(name)).filter(value -> !value.isEmpty());
+    private static Path adminKubeconfig(Path inventory) {
+        Path artifacts =
+                Files.isDirectory(inventory) ? inventory.resolve("artifacts") : inventory.resolveSibling("artifacts");
+        return artifacts.resolve("admin.conf").toAbsolutePath().normalize();
     }
 }

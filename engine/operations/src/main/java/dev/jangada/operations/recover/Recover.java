@@ -163,6 +163,7 @@ public final class Recover implements AutoCloseable {
         return bound(proposer.planRecovery(request, folders.newDraft(), listener));
     }
 
+    /** Records in executable plans which cluster they are for. */
     private Proposal bound(Proposal proposal) {
         return new Proposal(
                 proposal.diagnosis(),

@@ -75,37 +75,35 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
         if (!plan.isExecutable() || plan.source().isEmpty() || !plan.has(StepType.STOP_CONTROL_PLANE)) {
             return plan;
         }
-        Optional<VolumeFindings> found;
+        VolumeFindings findings;
         try {
-            found = open(plan.source().get(), hosts)
-                    .map(lost -> new LostVolumeSurvey(
-                                    lost,
-                                    plan.hostsOf(StepType.RESTORE_CERTIFICATES),
-                                    restores,
-                                    cluster.settings().volumes().hooks())
-                            .run());
+            Optional<LostVolumes> lost = open(plan.source().get(), hosts);
+            if (lost.isEmpty()) {
+                return plan;
+            }
+            findings = new LostVolumeSurvey(
+                            lost.get(),
+                            plan.hostsOf(StepType.RESTORE_CERTIFICATES),
+                            restores,
+                            cluster.settings().volumes().hooks())
+                    .run();
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;
             }
             // etcd can be recovered from a backup whose objects cannot be read.
-            found = Optional.of(new VolumeFindings(
-                            List.of(),
-                            0,
-                            List.of(LocalizedMessage.of(RecoveryMessage.VOLUMES_UNREADABLE, problem)),
-                            List.of()))
-                    .filter(_ -> restores && hasVolumeBackups());
+            if (!restores || !hasVolumeBackups()) {
+                return plan;
+            }
+            findings = new VolumeFindings(
+                    List.of(), 0, List.of(LocalizedMessage.of(RecoveryMessage.VOLUMES_UNREADABLE, problem)), List.of());
         }
-        return found.map(findings -> plan.withVolumes(
-                        findings,
-                        StepType.withVolumes(
-                                plan.steps(),
-                                findings.volumes().stream()
-                                        .filter(volume -> volume.action() == VolumeAction.RESTORE)
-                                        .map(PlannedVolume::host)
-                                        .distinct()
-                                        .toList())))
-                .orElse(plan);
+        List<String> written = findings.volumes().stream()
+                .filter(volume -> volume.action() == VolumeAction.RESTORE)
+                .map(PlannedVolume::host)
+                .distinct()
+                .toList();
+        return plan.withVolumes(findings, StepType.withVolumes(plan.steps(), written));
     }
 
     private boolean hasVolumeBackups() {

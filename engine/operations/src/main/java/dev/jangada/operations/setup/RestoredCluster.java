@@ -76,13 +76,13 @@ public final class RestoredCluster {
                 .flatMap(url ->
                         fleet.nameOfRepository(RepositoryLocation.parse(SetupPlanner.absolute(url, shell.user()))));
         List<String> names = fleet.names();
-        return request.name()
-                .or(() -> ofRepository)
-                .or(() -> names.stream().findFirst().filter(_ -> names.size() == 1))
-                .filter(names::contains)
-                .filter(name -> request.repository().isEmpty() || ofRepository.equals(Optional.of(name)))
-                .flatMap(name -> AwaitedCluster.beside(fleet.file(name))
-                        .map(awaited -> new RestoredCluster(shell, request, fleet.member(Optional.of(name)), awaited)));
+        String name = request.name().or(() -> ofRepository).orElse(names.size() == 1 ? names.getFirst() : "");
+        boolean namesOtherRepository = request.repository().isPresent() && !ofRepository.equals(Optional.of(name));
+        if (!names.contains(name) || namesOtherRepository) {
+            return Optional.empty();
+        }
+        return AwaitedCluster.beside(fleet.file(name))
+                .map(awaited -> new RestoredCluster(shell, request, fleet.member(Optional.of(name)), awaited));
     }
 
     public AwaitedCluster awaited() {

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -134,16 +133,11 @@ record SetupCopies(Map<String, SetupRepository> usable, Map<String, Problem> fai
     static SetupCopies examine(Cluster cluster, String name, SetupRepository first, UserSetup shell) {
         var usable = new LinkedHashMap<String, SetupRepository>();
         var failures = new LinkedHashMap<String, Problem>();
-        Supplier<Optional<String>> passphrase = () -> first.passphrase()
-                .or(() -> Optional.of(cluster.repository())
-                        .filter(_ -> first.exists())
-                        .map(opener -> new String(opener.passphrase()
-                                .read(cluster.user(), opener.location().toString())
-                                .chars())));
+
         for (CopySettings copy : cluster.settings().copies()) {
             try {
                 RepositoryOpener opener = cluster.repository().forCopy(copy);
-                SetupRepository found = SetupRepository.examineCopy(opener, shell, passphrase);
+                SetupRepository found = SetupRepository.examineCopy(opener, shell, () -> passphraseOf(first, cluster));
                 if (!found.clusters().isEmpty() && !found.clusters().contains(name)) {
                     throw new Problem(
                             ExitCode.REFUSED,
@@ -157,6 +151,17 @@ record SetupCopies(Map<String, SetupRepository> usable, Map<String, Problem> fai
             }
         }
         return new SetupCopies(usable, failures);
+    }
+
+    /** Empty if the first repository is new, and its passphrase will be generated or is in a file. */
+    private static Optional<String> passphraseOf(SetupRepository first, Cluster cluster) {
+        if (first.passphrase().isPresent() || !first.exists()) {
+            return first.passphrase();
+        }
+        RepositoryOpener opener = cluster.repository();
+        return Optional.of(new String(opener.passphrase()
+                .read(cluster.user(), opener.location().toString())
+                .chars()));
     }
 
     /** Creates those that do not exist. */

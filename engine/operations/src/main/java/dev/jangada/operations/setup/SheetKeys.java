@@ -81,16 +81,19 @@ public final class SheetKeys {
         } catch (IOException noSheet) {
             return Optional.empty();
         }
-        return Stream.concat(
+        Optional<String> unlisted = Stream.concat(
                         cluster.settings().repository().url().stream(),
                         cluster.settings().copies().stream().map(CopySettings::url))
                 .filter(url -> listed.stream().noneMatch(known -> Locations.isSamePlace(known, url)))
-                .findFirst()
-                .map(url -> LocalizedMessage.of(
-                        SetupMessage.SHEET_OUTDATED, url, cluster.hints().command("jangada", "setup")))
-                .or(() -> Optional.of(SetupTarget.secretFile(folders, name, settings.get(), SHEET))
-                        .filter(Files::exists)
-                        .map(file -> LocalizedMessage.of(SetupMessage.SHEET_ON_DISK, file)));
+                .findFirst();
+        if (unlisted.isPresent()) {
+            return Optional.of(LocalizedMessage.of(
+                    SetupMessage.SHEET_OUTDATED, unlisted.get(), cluster.hints().command("jangada", "setup")));
+        }
+        Path file = SetupTarget.secretFile(folders, name, settings.get(), SHEET);
+        return Files.exists(file)
+                ? Optional.of(LocalizedMessage.of(SetupMessage.SHEET_ON_DISK, file))
+                : Optional.empty();
     }
 
     /** @param unreachable the names of the copies that are not tried */

@@ -55,18 +55,18 @@ public record NamespaceAccess(List<String> namespaces, boolean isImplied, List<R
      */
     public static Optional<NamespaceAccess> of(ObjectSource source, Selection selected, Supplier<String> usual) {
         boolean isImplied = selected.namespaces().isEmpty();
-        Optional<LiveSource> cluster = source.as(LiveSource.class)
-                // A user who knows the cluster's UID can read kube-system. That saves administrators every request.
-                .filter(live -> !isImplied || live.provenance().clusterUid().isEmpty())
-                .filter(_ -> selected.namespaces().stream().allMatch(Glob::isLiteral))
-                .filter(live -> live.kinds()
-                        .find(NODE)
-                        .filter(nodes -> live.isForbidden(nodes, ""))
-                        .isPresent());
-        if (cluster.isEmpty()) {
+        LiveSource live = source.as(LiveSource.class).orElse(null);
+        if (live == null || !selected.namespaces().stream().allMatch(Glob::isLiteral)) {
             return Optional.empty();
         }
-        LiveSource live = cluster.get();
+        // A user who knows the cluster's UID can read kube-system. That saves administrators every request.
+        if (isImplied && live.provenance().clusterUid().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<ResourceKind> nodes = live.kinds().find(NODE);
+        if (nodes.isEmpty() || !live.isForbidden(nodes.get(), "")) {
+            return Optional.empty();
+        }
         List<ResourceKind> wanted =
                 live.kinds().all().stream().filter(selected::wants).toList();
         List<String> namespaces = isImplied

@@ -5,6 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.kube.model.ObjectSource;
@@ -244,11 +245,13 @@ public record SourceVolumes(
     private Optional<Problem> excluded(VolumeBackup volume, List<String> names) {
         TreePath path = TreePath.ofLatin1(
                 new String(String.join("/", names).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
-        return Optional.of(volume)
-                .filter(backup -> backup.warnings() > 0)
-                .map(backup -> store.record(backup).excluded().filter(pattern -> pattern.covers(path)))
-                .filter(patterns -> !patterns.isEmpty())
-                .map(patterns -> new Problem(
+        if (volume.warnings() == 0) {
+            return Optional.empty();
+        }
+        ExcludedPaths patterns = store.record(volume).excluded().filter(pattern -> pattern.covers(path));
+        return patterns.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
                         ExitCode.USAGE,
                         SourceMessage.PATH_IS_EXCLUDED,
                         String.join("/", names),

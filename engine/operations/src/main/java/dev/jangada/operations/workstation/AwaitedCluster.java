@@ -71,18 +71,15 @@ public record AwaitedCluster(
      * @throws Problem if the cluster is awaited, and that is not it
      */
     public static void requireBack(Cluster cluster, Optional<Provenance> found) {
-        cluster.user()
-                .settings()
-                .path()
-                .flatMap(AwaitedCluster::beside)
-                .filter(awaited -> found.filter(awaited::is).isEmpty())
-                .ifPresent(awaited -> {
-                    throw new Problem(
-                            ExitCode.REFUSED,
-                            WorkstationMessage.NOT_BACK,
-                            cluster.hints().command("jangada", "recover", "run", "--from", awaited.source()),
-                            cluster.hints().command("jangada", "setup", "--new-cluster"));
-                });
+        AwaitedCluster awaited =
+                cluster.user().settings().path().flatMap(AwaitedCluster::beside).orElse(null);
+        if (awaited != null && (found.isEmpty() || !awaited.is(found.get()))) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    WorkstationMessage.NOT_BACK,
+                    cluster.hints().command("jangada", "recover", "run", "--from", awaited.source()),
+                    cluster.hints().command("jangada", "setup", "--new-cluster"));
+        }
     }
 
     /** Whether a running cluster is the awaited one. */
