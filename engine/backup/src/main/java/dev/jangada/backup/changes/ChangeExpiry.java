@@ -1,6 +1,5 @@
 package dev.jangada.backup.changes;
 
-import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
@@ -57,8 +56,7 @@ public record ChangeExpiry(
         var evidence = new EvidenceIndex(
                 EvidenceStore.list(log.snapshots(), Optional.of(cluster)),
                 TrustedTime.at(log.clock().instant()));
-        Predicate<Backup> hasNotFailed =
-                backup -> evidence.verification(backup).map(EvidenceEntry::good).orElse(true);
+        Predicate<Backup> hasNotFailed = backup -> !evidence.isDamaged(backup);
         Optional<Point> last = lastRestorable(log)
                 .filter(end -> end.time().isBefore(keepSince) && RecorderSwitch.of(log) == RecorderSwitch.ON);
         Optional<Id> held = Optional.empty();

@@ -4,12 +4,12 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 
 /** Separates damaged data, for which another copy may exist, from a repository that cannot be read at all. */
-final class Damage {
+public final class Damage {
 
     private Damage() {}
 
     /** Returns a problem that reports damaged or missing data, and throws any other. */
-    static Problem require(Problem problem) {
+    public static Problem require(Problem problem) {
         if (problem.exitCode() != ExitCode.CORRUPT) {
             throw problem;
         }

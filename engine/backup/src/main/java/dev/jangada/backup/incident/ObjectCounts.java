@@ -5,6 +5,7 @@ import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeStream;
+import dev.jangada.backup.changes.Damage;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.changes.Timeline;
@@ -12,7 +13,6 @@ import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.read.BackupSource;
 import dev.jangada.kube.model.ResourceKind;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -75,9 +75,7 @@ final class ObjectCounts {
             }
             return Optional.of(counted);
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
-                throw problem;
-            }
+            Damage.require(problem);
             return Optional.empty();
         }
     }
@@ -109,9 +107,7 @@ final class ObjectCounts {
                         }
                     });
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
-                throw problem;
-            }
+            Damage.require(problem);
             return Optional.empty();
         }
         return Optional.of(new Counted(revision, counted.counts(), counted.unknown()));

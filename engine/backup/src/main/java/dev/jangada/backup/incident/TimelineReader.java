@@ -3,11 +3,11 @@ package dev.jangada.backup.incident;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeStream;
+import dev.jangada.backup.changes.Damage;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.etcd.storage.mvcc.Change;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,9 +63,7 @@ final class TimelineReader {
                     count(log, timeline, span, after);
                     read(log, timeline, after, span.last());
                 } catch (Problem problem) {
-                    if (problem.exitCode() != ExitCode.CORRUPT) {
-                        throw problem;
-                    }
+                    Damage.require(problem);
                     damage = damage.or(() -> Optional.of(problem));
                     Instant next = (time.isAfter(span.from()) ? time : span.from()).plus(DAMAGE_SKIP);
                     if (next.isAfter(span.until())) {

@@ -3,7 +3,6 @@ package dev.jangada.backup.moment;
 import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.Point;
-import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
@@ -40,6 +39,6 @@ public final class BaseChoice {
     }
 
     private boolean hasNotFailed(Backup backup) {
-        return evidence.verification(backup).map(EvidenceEntry::good).orElse(true);
+        return !evidence.isDamaged(backup);
     }
 }

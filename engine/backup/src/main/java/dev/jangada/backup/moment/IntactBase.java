@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.Damage;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ExitCode;
@@ -97,9 +98,7 @@ public final class IntactBase {
         try {
             return Optional.of(reading.get());
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
-                throw problem;
-            }
+            Damage.require(problem);
             return Optional.empty();
         }
     }

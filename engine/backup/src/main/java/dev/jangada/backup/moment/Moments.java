@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.Damage;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.changes.Window;
@@ -224,9 +225,7 @@ public final class Moments {
                             (_, _, _) -> Collections.emptyIterator(),
                             etcd.revision()));
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
-                throw problem;
-            }
+            Damage.require(problem);
             warn.accept(problem);
             return Optional.empty();
         }

@@ -13,8 +13,7 @@ public final class RecorderMetrics {
 
     /** The recorder's file for the node exporter, beside that of scheduled runs. */
     public static Path file(Path textfile) {
-        return textfile.resolveSibling(
-                String.valueOf(textfile.getFileName()).replaceFirst("(\\.prom)?$", "-recorder.prom"));
+        return ScheduleOutput.metricsFile(textfile, "recorder");
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.BaseBackup;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.Damage;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.etcd.WorkingSnapshot;
@@ -103,9 +104,7 @@ public record ChangeProof(Backup backup, BaseBackup base, long revision, long ha
             log.read(point.timeline(), base.revision(), point.revision(), ChangeFilter.ALL)
                     .forEachRemaining(forward::append);
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT) {
-                throw problem;
-            }
+            Damage.require(problem);
             return Optional.of(problem);
         }
         long found = forward.hashKv().hash();

@@ -13,6 +13,16 @@ public final class ScheduleOutput {
     private ScheduleOutput() {}
 
     /**
+     * The name of a further file for the node exporter: {@code NAME-PART.prom}.
+     *
+     * @param textfile the file of scheduled runs, {@code NAME.prom}
+     */
+    public static Path metricsFile(Path textfile, String part) {
+        return textfile.resolveSibling(
+                String.valueOf(textfile.getFileName()).replaceFirst("(\\.prom)?$", "-" + part + ".prom"));
+    }
+
+    /**
      * Writes a file with mode 0600.
      *
      * @throws Problem if it cannot be written; the old file is unchanged then

@@ -26,8 +26,7 @@ public final class DrillMetrics {
                         "jangada_restore_last_success_timestamp_seconds",
                         "When a restore, test restore or drill last succeeded; 0 for never.")
                 .sample(lastPassed(drills), "kind", Evidence.Kind.DRILL.word());
-        Path file = textfile.resolveSibling(
-                String.valueOf(textfile.getFileName()).replaceFirst("(\\.prom)?$", "-drill.prom"));
+        Path file = ScheduleOutput.metricsFile(textfile, "drill");
         ScheduleOutput.writePublic(file, out.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -21,8 +21,7 @@ public final class StatusMetrics {
     public static void write(ClusterStatus status, Path textfile) {
         var out = new PrometheusText(status.cluster());
         add(status, out);
-        Path file = textfile.resolveSibling(
-                String.valueOf(textfile.getFileName()).replaceFirst("(\\.prom)?$", "-status.prom"));
+        Path file = ScheduleOutput.metricsFile(textfile, "status");
         ScheduleOutput.writePublic(file, out.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -13,8 +13,7 @@ public final class VolumeMetrics {
 
     /** The file beside that of scheduled runs, which are over before the volumes are. */
     public static Path file(Path textfile) {
-        return textfile.resolveSibling(
-                String.valueOf(textfile.getFileName()).replaceFirst("(\\.prom)?$", "-volumes.prom"));
+        return ScheduleOutput.metricsFile(textfile, "volumes");
     }
 
     /**
