@@ -27,8 +27,11 @@ public record KeyUsage(String prefix, long keys, long bytes) {
     /** Source: etcdserverpb.RangeRequest: as a key it is the first of all, and as the end of a range it includes all later keys. */
     private static final String UNBOUNDED = "\0";
 
+    /** One key, with the size of key and value. */
+    private record Entry(String key, long bytes) {}
+
     /** The first keys of a range, and how many it has in all. */
-    private record Page(List<KeyUsage> entries, long count) {}
+    private record Page(List<Entry> entries, long count) {}
 
     /**
      * Measures all groups of keys with a few small reads each, so that a full etcd is not loaded further. Needs no quorum.
@@ -40,11 +43,11 @@ public record KeyUsage(String prefix, long keys, long bytes) {
         var groups = new ArrayList<KeyUsage>();
         String from = UNBOUNDED;
         while (groups.size() < MAX_GROUPS) {
-            List<KeyUsage> next = read(client, endpoint, from, UNBOUNDED, 1).entries();
+            List<Entry> next = read(client, endpoint, from, UNBOUNDED, 1).entries();
             if (next.isEmpty()) {
                 break;
             }
-            String first = next.getFirst().prefix();
+            String first = next.getFirst().key();
             String prefix = prefixOf.apply(first);
             from = prefix.equals(first) ? first + '\0' : after(prefix);
             groups.add(sample(client, endpoint, prefix, first, from));
@@ -66,10 +69,10 @@ public record KeyUsage(String prefix, long keys, long bytes) {
         String from = first;
         do {
             Page page = read(client, endpoint, from, end, PAGE_KEYS);
-            for (KeyUsage entry : page.entries()) {
+            for (Entry entry : page.entries()) {
                 keys++;
                 bytes += entry.bytes();
-                from = entry.prefix() + '\0';
+                from = entry.key() + '\0';
             }
             unread = page.count() - page.entries().size();
         } while (unread > 0 && keys < MAX_SAMPLE_KEYS && bytes < MAX_SAMPLE_BYTES);
@@ -85,7 +88,7 @@ public record KeyUsage(String prefix, long keys, long bytes) {
                 .number(3, limit)
                 .number(7, 1);
         return client.call(endpoint, EtcdMethod.RANGE, request, response -> {
-            var entries = new ArrayList<KeyUsage>();
+            var entries = new ArrayList<Entry>();
             long count = 0;
             while (response.next()) {
                 switch (response.field()) {
@@ -99,7 +102,7 @@ public record KeyUsage(String prefix, long keys, long bytes) {
     }
 
     /** Source: mvccpb.KeyValue. */
-    private static KeyUsage entry(ProtoReader in) throws IOException {
+    private static Entry entry(ProtoReader in) throws IOException {
         String key = "";
         long valueBytes = 0;
         while (in.next()) {
@@ -109,6 +112,6 @@ public record KeyUsage(String prefix, long keys, long bytes) {
                 default -> {}
             }
         }
-        return new KeyUsage(key, 1, key.length() + valueBytes);
+        return new Entry(key, key.length() + valueBytes);
     }
 }
