@@ -44,19 +44,26 @@ final class BaseBackups {
     Optional<BaseBackup> in(Timeline timeline, Span span, Backup backup) {
         Long named = timeline.header().bases().get(backup.original().toString());
         if (named != null) {
-            return Optional.of(new BaseBackup(backup, named)).filter(_ -> span.includes(named));
+            return span.includes(named) ? Optional.of(new BaseBackup(backup, named)) : Optional.empty();
         }
         if (!span.includes(backup.time())) {
             return Optional.empty();
         }
-        return etcdSnapshots
+        EtcdSnapshotInfo etcd = etcdSnapshots
                 .computeIfAbsent(backup.id(), _ -> etcdSnapshot(backup))
-                .filter(etcd -> etcd.clusterId().equals(timeline.clusterId()) && span.includes(etcd.revision()))
-                .map(etcd -> new BaseBackup(backup, etcd.revision()))
-                .filter(base -> timelines.stream().noneMatch(other -> claims(other, timeline, base)));
+                .orElse(null);
+        if (etcd == null || !etcd.clusterId().equals(timeline.clusterId()) || !span.includes(etcd.revision())) {
+            return Optional.empty();
+        }
+        var base = new BaseBackup(backup, etcd.revision());
+        boolean isClaimed = timelines.stream().anyMatch(other -> claims(other, timeline, base));
+        return isClaimed ? Optional.empty() : Optional.of(base);
     }
 
-    /** After a clock was set back, each of two timelines also has the times of the other's backups. */
+    /**
+     * Whether a backup belongs to the timeline that has replaced this one. After a clock was set back, each of the two also has the times of
+     * the other's backups.
+     */
     private static boolean claims(Timeline other, Timeline timeline, BaseBackup base) {
         Point first = other.first();
         return other.replaces(timeline)

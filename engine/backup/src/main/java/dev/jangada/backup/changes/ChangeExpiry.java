@@ -62,8 +62,7 @@ public record ChangeExpiry(
         Optional<Id> held = Optional.empty();
         for (Timeline timeline : log.timelines()) {
             Optional<Point> cut = Optional.empty();
-            // Times of a clock that was ahead would keep a timeline, and all volume data up to its end, until they
-            // come.
+            // Otherwise a clock that was ahead would keep the timeline, and its volume data, until that date.
             boolean isOver =
                     timeline.last().time().isAfter(log.clock().instant()) && log.wasReplacedBefore(timeline, keepSince);
             for (Span span : timeline.spans()) {
@@ -128,16 +127,14 @@ public record ChangeExpiry(
                 .filter(base -> !base.backup().time().isAfter(keepSince))
                 .toList()
                 .reversed();
-        int first = before.stream()
-                .filter(isWhole)
+        List<Predicate<BaseBackup>> bestFirst = List.of(
+                isWhole,
+                base -> hasNotFailed.test(base.backup()),
+                base -> base.backup().hasAllObjects(),
+                _ -> true);
+        int first = bestFirst.stream()
+                .flatMap(wanted -> before.stream().filter(wanted))
                 .findFirst()
-                .or(() -> before.stream()
-                        .filter(base -> hasNotFailed.test(base.backup()))
-                        .findFirst())
-                .or(() -> before.stream()
-                        .filter(base -> base.backup().hasAllObjects())
-                        .findFirst())
-                .or(() -> before.stream().findFirst())
                 .map(oldestFirst::indexOf)
                 .orElse(0);
         var days = new HashSet<LocalDate>();

@@ -8,13 +8,13 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Copies the change log of a cluster to a second repository. */
 public final class ChangeLogCopy {
@@ -112,17 +112,18 @@ public final class ChangeLogCopy {
      * has lost files, and that must not stop the copy of all later changes.
      */
     private static boolean isPast(ChangeLog source, Timeline timeline) {
+        Instant end = timeline.last().time();
         // A timeline that ends in the future is from a clock that was ahead, not from a running recorder.
-        return timeline.last().time().isAfter(source.clock().instant().plus(MAX_CLOCK_DIFFERENCE))
-                || source.expiredUpTo()
-                        .filter(end -> source.live().isEmpty()
-                                && end.time().isAfter(timeline.last().time()))
-                        .isPresent()
-                || source.live()
-                        .filter(live -> !live.id().equals(timeline.id())
-                                && Stream.concat(Stream.of(live.first().time()), live.previousEnd().stream())
-                                        .anyMatch(timeline.last().time()::isBefore))
-                        .isPresent();
+        if (end.isAfter(source.clock().instant().plus(MAX_CLOCK_DIFFERENCE))) {
+            return true;
+        }
+        Timeline live = source.live().orElse(null);
+        if (live == null) {
+            return source.expiredUpTo().map(Point::time).filter(end::isBefore).isPresent();
+        }
+        return !live.id().equals(timeline.id())
+                && (end.isBefore(live.first().time())
+                        || live.previousEnd().filter(end::isBefore).isPresent());
     }
 
     private static void copy(RecentFiles from, RecentFiles to, RecentName name, Consumer<Problem> warn) {

@@ -22,16 +22,15 @@ public final class RecorderHold {
         if (since.isEmpty() || RecorderSwitch.of(log) != RecorderSwitch.ON) {
             return Optional.empty();
         }
-        return ChangeExpiry.lastRestorable(log)
-                .flatMap(end -> log.base(end)
-                        .map(base -> new Hold(
-                                Hold.CHANGES,
-                                HoldReason.RECORDER_SILENT,
-                                since.get(),
-                                Optional.of(new Hold.Copy(
-                                        end.time(),
-                                        bytes(log, base.backup()),
-                                        base.backup().sourceName() + "@" + end.revision())))));
+        Optional<Point> end = ChangeExpiry.lastRestorable(log);
+        Optional<BaseBackup> base = end.flatMap(log::base);
+        if (base.isEmpty()) {
+            return Optional.empty();
+        }
+        Backup backup = base.get().backup();
+        Point last = end.orElseThrow();
+        var copy = new Hold.Copy(last.time(), bytes(log, backup), backup.sourceName() + "@" + last.revision());
+        return Optional.of(new Hold(Hold.CHANGES, HoldReason.RECORDER_SILENT, since.get(), Optional.of(copy)));
     }
 
     private static long bytes(ChangeLog log, Backup backup) {

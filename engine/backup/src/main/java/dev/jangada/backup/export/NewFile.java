@@ -14,14 +14,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** A file that gets its name when all of it is on the disk: 0600 from its first byte, and not there at all until then. */
+/** Creates a file with mode 0600, which appears under its name only when it is complete. */
 public final class NewFile {
 
     private static final int BUFFER = 1 << 18;
 
     private NewFile() {}
 
-    /** Writes what is in a file. */
+    /** The content of a new file. */
     @FunctionalInterface
     interface Content {
         /** Writes it; the stream stays open. */
@@ -46,7 +46,7 @@ public final class NewFile {
         return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
 
-    /** Makes one. */
+    /** Creates a file; an existing one is never replaced. */
     static void write(Path file, Content content) {
         require(file);
         try (AtomicFile made = AtomicFile.of(file)) {
@@ -61,7 +61,7 @@ public final class NewFile {
         }
     }
 
-    /** Takes one away that was just made. */
+    /** Deletes a file that {@link #write} has just created. */
     static void remove(Path file) {
         try {
             Files.deleteIfExists(file);

@@ -5,6 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
+import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.format.UidTag;
@@ -183,6 +184,15 @@ public final class BackupHolds {
         return newestFirst.stream()
                 .filter(backup -> UidTag.of(backup).filter(UidTag::isConfirmed).isPresent()
                         || history.changeAt(backup).isEmpty());
+    }
+
+    /** The etcd snapshot of a backup as a copy to hold. */
+    Hold.Copy etcdCopy(Backup backup) {
+        long bytes = manifest(backup)
+                .flatMap(BackupManifest::etcd)
+                .map(EtcdSnapshotInfo::size)
+                .orElse(0L);
+        return Hold.Copy.in(backup, bytes);
     }
 
     List<BackedUpHost> hosts(Backup backup) {

@@ -3,7 +3,6 @@ package dev.jangada.backup.holds;
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
-import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.format.NumberTag;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,18 +63,19 @@ public final class BackupJudge {
         etcd();
         hosts();
         objects();
-        // After the comparison, so that the accepted change does not open the hold again. A part that cannot be read
-        // stays a problem.
-        holds.replace(hold -> isAccepted(hold)
-                ? Optional.of(hold.withCopy(Optional.empty())).filter(_ -> hold.reason() == HoldReason.UNREAD)
-                : Optional.of(hold));
+        // After the comparison, so that the accepted change does not open the hold again.
+        holds.replace(this::afterAcceptance);
         holds.expire(new ClockDoubt(holds.all()).certainly(now));
         holds.all().forEach(hold -> tags.add(hold.tag()));
         return tags;
     }
 
-    private boolean isAccepted(Hold hold) {
-        return circumstances.accepted().contains(hold.subject());
+    /** An accepted hold ends. A part that cannot be read stays a problem, and only releases its copy. */
+    private Optional<Hold> afterAcceptance(Hold hold) {
+        if (!circumstances.accepted().contains(hold.subject())) {
+            return Optional.of(hold);
+        }
+        return hold.reason() == HoldReason.UNREAD ? Optional.of(hold.withCopy(Optional.empty())) : Optional.empty();
     }
 
     private void clock() {
@@ -128,15 +128,8 @@ public final class BackupJudge {
             present(Hold.ETCD);
             return;
         }
-        Optional<Hold.Copy> last = earlier.ofThisCluster()
-                .findFirst()
-                .filter(Backup::withEtcd)
-                .map(backup -> Hold.Copy.in(
-                        backup,
-                        earlier.manifest(backup)
-                                .flatMap(BackupManifest::etcd)
-                                .map(EtcdSnapshotInfo::size)
-                                .orElse(0L)));
+        Optional<Hold.Copy> last =
+                earlier.ofThisCluster().findFirst().filter(Backup::withEtcd).map(earlier::etcdCopy);
         absent(Hold.ETCD, Hold.ETCD, HoldReason.OMITTED, last);
     }
 

@@ -124,19 +124,23 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
-        return copy.map(held -> reason == HoldReason.TIME_JUMP
-                        ? LocalizedMessage.of(HoldMessage.AGES_FROM, until().orElseThrow(), held.time(), why())
-                        : LocalizedMessage.of(
-                                HoldMessage.WITH_COPY,
-                                since,
-                                why(),
-                                held.source(),
-                                held.time(),
-                                new ByteSize.Argument(held.bytes()),
-                                reason == HoldReason.UNREAD
-                                        ? fixCause
-                                        : nextStep(commands.apply(restoreWords(held)), acceptCommand)))
-                .orElseGet(() -> LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why(), fixCause));
+        if (copy.isEmpty()) {
+            return LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why(), fixCause);
+        }
+        Copy held = copy.get();
+        if (reason == HoldReason.TIME_JUMP) {
+            return LocalizedMessage.of(HoldMessage.AGES_FROM, until().orElseThrow(), held.time(), why());
+        }
+        LocalizedMessage next =
+                reason == HoldReason.UNREAD ? fixCause : nextStep(commands.apply(restoreWords(held)), acceptCommand);
+        return LocalizedMessage.of(
+                HoldMessage.WITH_COPY,
+                since,
+                why(),
+                held.source(),
+                held.time(),
+                new ByteSize.Argument(held.bytes()),
+                next);
     }
 
     /** The command with which the user ends the hold. */

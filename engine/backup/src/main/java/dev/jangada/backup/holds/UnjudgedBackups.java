@@ -2,8 +2,6 @@ package dev.jangada.backup.holds;
 
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.format.BackupManifest;
-import dev.jangada.backup.format.EtcdSnapshotInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,16 +23,8 @@ final class UnjudgedBackups {
                 .filter(Backup::withEtcd)
                 .findFirst()
                 .filter(last -> !last.equals(newest))
-                .ifPresent(last -> holds.add(new Hold(
-                        Hold.ETCD,
-                        HoldReason.OMITTED,
-                        newest.time(),
-                        Optional.of(Hold.Copy.in(
-                                last,
-                                backups.manifest(last)
-                                        .flatMap(BackupManifest::etcd)
-                                        .map(EtcdSnapshotInfo::size)
-                                        .orElse(0L))))));
+                .ifPresent(last -> holds.add(
+                        new Hold(Hold.ETCD, HoldReason.OMITTED, newest.time(), Optional.of(backups.etcdCopy(last)))));
         var wanted = new HashSet<String>();
         for (Backup backup : newestFirst.stream().filter(Backup::withHosts).toList()) {
             List<BackedUpHost> hosts = backups.hosts(backup);

@@ -32,6 +32,12 @@ final class HostFilesPart implements BackupPart {
     /** A directory whose files the manifest counts. */
     private record Counted(String path, String name, long files, long bytes) {}
 
+    /** What was found in such a directory so far. */
+    private static final class Totals {
+        long files;
+        long bytes;
+    }
+
     @Override
     public void capture(CaptureContext context, ManifestDraft manifest) {
         if (!context.hosts().isDone()) {
@@ -93,21 +99,21 @@ final class HostFilesPart implements BackupPart {
     }
 
     private static long count(VerifyContext context, Counted place) {
-        long[] sums = {0, 0};
+        var sums = new Totals();
         try {
             children(context, place.path())
                     .forEach(node -> read(context, place.path() + "/" + node.name(), node, sums));
         } catch (Problem problem) {
             context.found(problem);
-            return sums[0];
+            return sums.files;
         }
-        if (sums[0] != place.files() || sums[1] != place.bytes()) {
-            context.found(differs(context, place.name(), sums[0], place.files()));
+        if (sums.files != place.files() || sums.bytes != place.bytes()) {
+            context.found(differs(context, place.name(), sums.files, place.files()));
         }
-        return sums[0];
+        return sums.files;
     }
 
-    private static void read(VerifyContext context, String path, Node node, long[] sums) {
+    private static void read(VerifyContext context, String path, Node node, Totals sums) {
         node.subtree()
                 .ifPresent(id -> context.tree
                         .tree(id)
@@ -116,8 +122,8 @@ final class HostFilesPart implements BackupPart {
         if (node.type() != NodeType.FILE) {
             return;
         }
-        sums[0]++;
-        sums[1] += node.size();
+        sums.files++;
+        sums.bytes += node.size();
         try {
             context.tree.copy(node, OutputStream.nullOutputStream());
             context.count(node.size());

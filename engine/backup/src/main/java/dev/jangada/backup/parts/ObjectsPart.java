@@ -43,25 +43,25 @@ final class ObjectsPart implements BackupPart {
 
     @Override
     public void verify(VerifyContext context, BackupManifest manifest) {
-        Map<String, BackedUpKind> expected = new HashMap<>();
-        manifest.kinds().forEach(kind -> expected.put(BackupLayout.directory(kind.kind()), kind));
+        Map<String, BackedUpKind> known = new HashMap<>();
+        manifest.kinds().forEach(kind -> known.put(BackupLayout.directory(kind.kind()), kind));
+        var missing = new HashMap<>(known);
         List<Node> directories = context.tree.list(BackupLayout.OBJECTS);
         directories.forEach(directory -> {
-            BackedUpKind kind = expected.remove(directory.name());
+            BackedUpKind kind = missing.remove(directory.name());
             if (kind == null) {
                 context.add(new Problem(
                         ExitCode.CORRUPT, BackupMessage.KIND_UNKNOWN, context.backup.sourceName(), directory.name()));
             }
         });
-        expected.values().stream()
+        missing.values().stream()
                 .filter(kind -> kind.objects() > 0)
                 .forEach(kind -> context.add(new Problem(
                         ExitCode.CORRUPT,
                         BackupMessage.KIND_MISSING,
                         context.backup.sourceName(),
                         kind.kind().resourceName())));
-        Map<String, BackedUpKind> known = new HashMap<>();
-        manifest.kinds().forEach(kind -> known.put(BackupLayout.directory(kind.kind()), kind));
+
         Workers.inOrder(
                 directories,
                 PARALLEL_KINDS,

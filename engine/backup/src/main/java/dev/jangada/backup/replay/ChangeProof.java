@@ -54,26 +54,31 @@ public record ChangeProof(Backup backup, BaseBackup base, long revision, long ha
             return Optional.empty();
         }
         ChangeLog log = ChangeLog.open(repository, backup.cluster());
-        return log.live()
+        Point point = log.live()
                 .flatMap(timeline -> lastCommonPoint(timeline, backup, etcd))
-                .flatMap(point -> log.base(point, earlier -> earlier.time().isBefore(backup.time()))
-                        .filter(base -> base.revision() < point.revision())
-                        .map(base -> {
-                            long expected = hashKv(repository, backup, etcd, point.revision(), workFolder);
-                            try (WorkingSnapshot older = BackupEtcdSnapshot.of(repository, base.backup())
-                                            .extract(workFolder);
-                                    var forward = new RollForward(older.mvcc(), etcd.compactRevision(), workFolder)) {
-                                Optional<Problem> damage = compare(log, base, point, forward, expected)
-                                        .map(why -> new Problem(
-                                                why,
-                                                ExitCode.CORRUPT,
-                                                ReplayMessage.LOG_DAMAGED,
-                                                base.backup().sourceName(),
-                                                backup.sourceName(),
-                                                why));
-                                return new ChangeProof(backup, base, point.revision(), expected, damage);
-                            }
-                        }));
+                .orElse(null);
+        if (point == null) {
+            return Optional.empty();
+        }
+        BaseBackup base = log.base(point, earlier -> earlier.time().isBefore(backup.time()))
+                .orElse(null);
+        if (base == null || base.revision() >= point.revision()) {
+            return Optional.empty();
+        }
+        long expected = hashKv(repository, backup, etcd, point.revision(), workFolder);
+        try (WorkingSnapshot older =
+                        BackupEtcdSnapshot.of(repository, base.backup()).extract(workFolder);
+                var forward = new RollForward(older.mvcc(), etcd.compactRevision(), workFolder)) {
+            Optional<Problem> damage = compare(log, base, point, forward, expected)
+                    .map(why -> new Problem(
+                            why,
+                            ExitCode.CORRUPT,
+                            ReplayMessage.LOG_DAMAGED,
+                            base.backup().sourceName(),
+                            backup.sourceName(),
+                            why));
+            return Optional.of(new ChangeProof(backup, base, point.revision(), expected, damage));
+        }
     }
 
     /** The newest state that both the timeline and the snapshot have. */

@@ -26,21 +26,18 @@ final class DrillFindings {
                         drills.maxAge().isPresent() || one.drill().begun().isAfter(now.minus(UNSCHEDULED_MAX_AGE)))
                 .ifPresent(one -> findings.add(about(one, FindingType.DRILL_NOT_RUN, next)));
         String drill = next.line("jangada", "backup", "drill");
-        drills.maxAge()
-                .ifPresent(limit -> drills.lastPassed()
-                        .map(EvidenceEntry::begun)
-                        .or(drills::first)
-                        .ifPresentOrElse(
-                                since -> {
-                                    if (since.isBefore(now.minus(limit))
-                                            && drills.failed().isEmpty()) {
-                                        findings.add(StatusFinding.of(
-                                                FindingType.DRILL_TOO_OLD,
-                                                Duration.between(since, now).toDays(),
-                                                drill));
-                                    }
-                                },
-                                () -> findings.add(StatusFinding.of(FindingType.NO_DRILL, drill))));
+        if (drills.maxAge().isEmpty()) {
+            return findings;
+        }
+        Instant since =
+                drills.lastPassed().map(EvidenceEntry::begun).or(drills::first).orElse(null);
+        if (since == null) {
+            findings.add(StatusFinding.of(FindingType.NO_DRILL, drill));
+        } else if (since.isBefore(now.minus(drills.maxAge().get()))
+                && drills.failed().isEmpty()) {
+            findings.add(StatusFinding.of(
+                    FindingType.DRILL_TOO_OLD, Duration.between(since, now).toDays(), drill));
+        }
         return findings;
     }
 

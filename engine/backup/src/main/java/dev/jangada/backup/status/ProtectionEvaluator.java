@@ -114,61 +114,74 @@ record ProtectionEvaluator(
 
     /** Damaged backups are a finding of the verification, but they also leave only an older one. */
     private boolean isBackupTooOld() {
-        return status.has(FindingType.BACKUP_TOO_OLD)
-                || status.backups()
-                        .filter(backups -> !backups.failedVerification().isEmpty())
-                        .filter(backups -> backups.usable()
-                                .filter(backup -> backup.time()
-                                        .plus(order.maxAge())
-                                        .isBefore(backups.time().now()))
-                                .isPresent())
-                        .isPresent();
+        if (status.has(FindingType.BACKUP_TOO_OLD)) {
+            return true;
+        }
+        BackupStatus backups = status.backups().orElse(null);
+        if (backups == null
+                || backups.failedVerification().isEmpty()
+                || backups.usable().isEmpty()) {
+            return false;
+        }
+        return backups.usable()
+                .get()
+                .time()
+                .plus(order.maxAge())
+                .isBefore(backups.time().now());
     }
 
     private Row facts(Layer layer) {
-        Optional<BackupStatus> read =
-                status.backups().filter(backups -> backups.unreadable().isEmpty());
-        if (read.isEmpty() && layer != Layer.NOTIFICATIONS) {
-            Row row = Row.of(
-                    layer,
-                    status.backups().isEmpty() && order.maxAge().isPositive() ? State.OFF : State.UNKNOWN,
-                    Optional.empty());
-            return layer == Layer.OBJECTS || row.state() != State.OFF ? row : row.needing(Layer.OBJECTS);
+        BackupStatus backups =
+                status.backups().filter(read -> read.unreadable().isEmpty()).orElse(null);
+        if (backups == null) {
+            return withoutBackups(layer);
         }
-        if (read.filter(backups -> backups.layers().regular().isEmpty()).isPresent() && isConfigured(layer)) {
+        StoredLayers stored = backups.layers();
+        if (stored.regular().isEmpty() && isConfigured(layer)) {
             return Row.of(layer, State.UNKNOWN, Optional.empty());
         }
         return switch (layer) {
-            case OBJECTS -> objects(read.orElseThrow());
+            case OBJECTS -> objects(backups);
             case ETCD ->
                 row(
                         layer,
-                        read.orElseThrow()
-                                .layers()
-                                .regular()
-                                .filter(Backup::withEtcd)
-                                .isPresent(),
-                        read.orElseThrow().layers().withEtcd().map(Backup::time));
-            case HOST_FILES -> hostFiles(read.orElseThrow().layers());
-            case VOLUMES ->
-                volumes(read.orElseThrow().volumes(), read.orElseThrow().holds());
-            case CONTINUOUS_BACKUP -> recorder(read.orElseThrow());
-            case SCHEDULE -> schedule(read.orElseThrow().layers());
+                        stored.regular().filter(Backup::withEtcd).isPresent(),
+                        stored.withEtcd().map(Backup::time));
+            case HOST_FILES -> hostFiles(stored);
+            case VOLUMES -> volumes(backups.volumes(), backups.holds());
+            case CONTINUOUS_BACKUP -> recorder(backups);
+            case SCHEDULE -> schedule(stored);
             case VERIFICATION ->
                 row(
                         layer,
                         order.verifiedMaxAge().isPresent(),
-                        read.orElseThrow().verified().map(Backup::time));
+                        backups.verified().map(Backup::time));
             case OBJECT_LOCK ->
-                read.orElseThrow().locks().map(LockStatus::row).orElse(Row.of(layer, State.UNKNOWN, Optional.empty()));
-            case DRILL -> drill(read.orElseThrow());
+                backups.locks().map(LockStatus::row).orElse(Row.of(layer, State.UNKNOWN, Optional.empty()));
+            case DRILL -> drill(backups);
             case SECOND_COPY -> copies.row();
-            case NOTIFICATIONS ->
-                row(
-                        layer,
-                        order.setup().hasTargets(),
-                        order.setup().oldestUnsent().filter(_ -> status.has(FindingType.NOTIFICATIONS_UNSENT)));
+            case NOTIFICATIONS -> notifications();
         };
+    }
+
+    /** The row of a layer if there is no repository, or it was not read. */
+    private Row withoutBackups(Layer layer) {
+        if (layer == Layer.NOTIFICATIONS) {
+            return notifications();
+        }
+        boolean hasNoRepository = status.backups().isEmpty() && order.maxAge().isPositive();
+        if (!hasNoRepository) {
+            return Row.of(layer, State.UNKNOWN, Optional.empty());
+        }
+        Row off = Row.of(layer, State.OFF, Optional.empty());
+        return layer == Layer.OBJECTS ? off : off.needing(Layer.OBJECTS);
+    }
+
+    private Row notifications() {
+        return row(
+                Layer.NOTIFICATIONS,
+                order.setup().hasTargets(),
+                order.setup().oldestUnsent().filter(_ -> status.has(FindingType.NOTIFICATIONS_UNSENT)));
     }
 
     /** Before the first backup, only the settings tell whether it will have a part. */
@@ -200,21 +213,26 @@ record ProtectionEvaluator(
         if (backups.usable().get().holds() == Backup.Holds.ALL) {
             return row;
         }
-        return row.omitting(backups.layers()
-                .manifest()
-                .filter(_ -> backups.layers().regular().equals(backups.usable()))
-                .map(manifest -> SelectionJson.of(manifest.selection()).properties().stream()
-                        .filter(field -> !field.getValue()
-                                .equals(SelectionJson.of(Selection.ALL).get(field.getKey())))
-                        .map(field -> field.getKey() + "="
-                                + (field.getValue().isArray()
-                                        ? field.getValue()
-                                                .valueStream()
-                                                .map(JsonNode::asText)
-                                                .collect(Collectors.joining(","))
-                                        : field.getValue().asText()))
-                        .collect(Collectors.joining(" ")))
-                .orElse(Row.SOME));
+        StoredLayers stored = backups.layers();
+        if (stored.manifest().isEmpty() || !stored.regular().equals(backups.usable())) {
+            return row.omitting(Row.SOME);
+        }
+        return row.omitting(options(stored.manifest().get().selection()));
+    }
+
+    /** The fields in which a selection differs from that of all objects, as {@code NAME=VALUE,VALUE}. */
+    private static String options(Selection selection) {
+        JsonNode all = SelectionJson.of(Selection.ALL);
+        return SelectionJson.of(selection).properties().stream()
+                .filter(field -> !field.getValue().equals(all.get(field.getKey())))
+                .map(field -> field.getKey() + "=" + text(field.getValue()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String text(JsonNode value) {
+        return value.isArray()
+                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                : value.asText();
     }
 
     private Row hostFiles(StoredLayers stored) {

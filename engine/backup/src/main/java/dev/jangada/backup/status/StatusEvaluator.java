@@ -276,21 +276,24 @@ final class StatusEvaluator {
                         next("show", newest.id().brief())));
         backups.failedRehearsal()
                 .ifPresent(entry -> add(FindingType.REHEARSAL_FAILED, seconds(entry.begun()), next("evidence")));
-        order.verifiedMaxAge()
-                .ifPresent(age -> backups.verified()
-                        .ifPresentOrElse(
-                                verified -> age(
-                                        verified,
-                                        age,
-                                        FindingType.VERIFIED_TOO_OLD,
-                                        present,
-                                        new NextStep.OpenBackup(complete),
-                                        next("verify", "latest")),
-                                () -> add(
-                                        new NextStep.OpenBackup(complete),
-                                        FindingType.NEVER_VERIFIED,
-                                        order.cluster(),
-                                        next("verify", "latest"))));
+        order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
+    }
+
+    private void lastVerified(BackupStatus backups, Backup complete, Duration maxAge) {
+        var step = new NextStep.OpenBackup(complete);
+        String command = next("verify", "latest");
+        Optional<Backup> verified = backups.verified();
+        if (verified.isPresent()) {
+            age(
+                    verified.get(),
+                    maxAge,
+                    FindingType.VERIFIED_TOO_OLD,
+                    backups.time().now(),
+                    step,
+                    command);
+        } else {
+            add(step, FindingType.NEVER_VERIFIED, order.cluster(), command);
+        }
     }
 
     /** Call it after the other checks of the repository, whose damage a copy may heal. */

@@ -35,16 +35,18 @@ final class VolumeFindings {
         if (volumes.attempted().isEmpty()) {
             findings.add(StatusFinding.of(FindingType.NO_VOLUME_BACKUP, create));
         }
-        volumes.maxAge()
-                .ifPresent(limit -> volumes.newest()
-                        .map(VolumeStatus.Run::started)
-                        .filter(started -> started.isBefore(now.minus(limit)))
-                        .ifPresent(started -> findings.add(StatusFinding.of(
-                                FindingType.VOLUMES_TOO_OLD,
-                                seconds(started),
-                                limit.toHours(),
-                                Duration.between(started, now).toHours(),
-                                create))));
+        if (volumes.maxAge().isPresent() && volumes.newest().isPresent()) {
+            Duration limit = volumes.maxAge().get();
+            Instant started = volumes.newest().get().started();
+            if (started.isBefore(now.minus(limit))) {
+                findings.add(StatusFinding.of(
+                        FindingType.VOLUMES_TOO_OLD,
+                        seconds(started),
+                        limit.toHours(),
+                        Duration.between(started, now).toHours(),
+                        create));
+            }
+        }
         return findings;
     }
 }
