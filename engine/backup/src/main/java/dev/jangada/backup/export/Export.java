@@ -140,7 +140,7 @@ public final class Export {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        tar.end();
+        tar.finish();
     }
 
     private void add(TarStream tar, SnapshotTree tree, String path, Node node, OutputStream out) {
@@ -149,7 +149,7 @@ public final class Export {
             if (node.type() == NodeType.FILE) {
                 tar.file(path, attributes, node.size());
                 tree.copy(node, out);
-                tar.end(node.size());
+                tar.endFile(node.size());
             } else if (node.type() == NodeType.DIRECTORY) {
                 // Only directories of hosts have a time.
                 tar.directory(
