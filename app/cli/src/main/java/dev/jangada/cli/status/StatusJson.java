@@ -148,27 +148,29 @@ final class StatusJson {
         ObjectNode json =
                 Json.object().put("readable", backups.unreadable().isEmpty()).put("unknown", backups.isLate());
         if (backups.unreadable().isEmpty()) {
-            json.put("count", backups.count());
+            json.put("count", backups.listed().count());
             ArrayNode damaged = json.putArray("damaged");
             backups.damaged().forEach(id -> damaged.add(id.toString()));
             ArrayNode failed = json.putArray("failedVerification");
-            backups.failedVerification()
+            backups.verifications()
+                    .failed()
                     .forEach(backup -> failed.add(backup.id().toString()));
             ArrayNode misdated = json.putArray("misdated");
-            backups.misdated()
+            backups.listed()
+                    .misdated()
                     .forEach(backup -> misdated.addObject()
                             .put("id", backup.id().toString())
                             .put("time", backup.time().toString()));
-            backups.clusterChange().ifPresent(change -> {
+            backups.listed().clusterChange().ifPresent(change -> {
                 ArrayNode before =
                         json.putObject("clusterChange").put("uid", change.uid()).putArray("lastBefore");
                 change.lastBefore().forEach(backup -> before.add(backup.id().toString()));
             });
-            backup(json, "newest", backups.newest());
-            backup(json, "lastComplete", backups.complete());
-            backup(json, "lastVerified", backups.verified());
-            backups.restored().ifPresent(entry -> json.set("lastRestored", done(entry)));
-            backups.rehearsed().ifPresent(entry -> json.set("lastRehearsed", done(entry)));
+            backup(json, "newest", backups.listed().newest());
+            backup(json, "lastComplete", backups.listed().complete());
+            backup(json, "lastVerified", backups.verifications().verified());
+            backups.restores().restored().ifPresent(entry -> json.set("lastRestored", done(entry)));
+            backups.restores().rehearsed().ifPresent(entry -> json.set("lastRehearsed", done(entry)));
         }
         return json;
     }

@@ -242,13 +242,14 @@ public final class StatusText {
         String none = terminal.text(StatusCommandMessage.NONE);
         row(
                 StatusCommandMessage.LAST_BACKUP,
-                backups.complete()
+                backups.listed()
+                        .complete()
                         .map(backup -> backup.isWhole()
                                 ? ago(backup, now)
                                 : terminal.text(StatusCommandMessage.LACKS_PARTS, ago(backup, now)))
                         .orElse(none));
 
-        backups.restored().ifPresent(entry -> row(StatusCommandMessage.LAST_RESTORED, restored(entry)));
+        backups.restores().restored().ifPresent(entry -> row(StatusCommandMessage.LAST_RESTORED, restored(entry)));
         DrillStatus drills = backups.drills();
         if (drills.last().isPresent()) {
             row(
@@ -256,7 +257,8 @@ public final class StatusText {
                     drills.last().map(this::restored).orElse(none));
         }
         // A drill that passed is also a test restore.
-        backups.rehearsed()
+        backups.restores()
+                .rehearsed()
                 .filter(entry -> !drills.lastPassed().equals(Optional.of(entry)))
                 .ifPresent(entry -> row(StatusCommandMessage.LAST_REHEARSED, rehearsed(entry)));
         backups.recorder().ifPresent(recorder -> recorder(recorder, now));

@@ -1,17 +1,13 @@
 package dev.jangada.backup.status;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.RecorderHold;
 import dev.jangada.backup.evidence.CopyState;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.Evidence.Kind;
-import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.format.ClusterChange;
-import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.OpenDamage;
@@ -21,7 +17,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.messages.RepositoryMessage;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -39,20 +33,9 @@ import java.util.stream.Collectors;
  * @param unreadable why the repository cannot be read, if it cannot
  * @param damaged snapshot documents that cannot be read, of unknown clusters
  * @param time the time to compare the dates of backups with
- * @param misdated backups of this cluster made with a clock that was ahead; never counted as newest
- * @param count the number of readable backups of this cluster
- * @param newest the newest backup, complete or not
- * @param complete the newest complete backup
- * @param verification the newest verification of {@code complete}
- * @param verified the newest complete backup with a good verification
- * @param failedVerification the backups whose newest verification found damage, oldest first
- * @param usable the newest complete backup that is not known to be damaged
- * @param isUsableVerified whether {@code usable} was verified after the last damage was found
- * @param restored the newest restore, good or bad
- * @param rehearsed the newest good test restore or drill
- * @param failedRehearsal the newest restore test, if it was not good
- * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
- * @param clusterUid the UID of the cluster that {@code complete} was taken from, if known
+ * @param listed how many backups there are, and the newest
+ * @param verifications which of them are verified or damaged
+ * @param restores the last restores from them
  * @param recorder the recorded changes, if there are any
  * @param recorderUnknown why it is unknown whether there are
  * @param volumes the volume backups, if there are any or the settings ask for them
@@ -66,20 +49,9 @@ public record BackupStatus(
         Optional<Problem> unreadable,
         List<Id> damaged,
         TrustedTime time,
-        List<Backup> misdated,
-        int count,
-        Optional<Backup> newest,
-        Optional<Backup> complete,
-        Optional<EvidenceEntry> verification,
-        Optional<Backup> verified,
-        List<Backup> failedVerification,
-        Optional<Backup> usable,
-        boolean isUsableVerified,
-        Optional<EvidenceEntry> restored,
-        Optional<EvidenceEntry> rehearsed,
-        Optional<EvidenceEntry> failedRehearsal,
-        Optional<ClusterChange> clusterChange,
-        Optional<String> clusterUid,
+        ListedBackups listed,
+        VerificationStatus verifications,
+        RestoreHistory restores,
         Optional<RecorderStatus> recorder,
         Optional<Problem> recorderUnknown,
         Optional<VolumeStatus> volumes,
@@ -91,8 +63,6 @@ public record BackupStatus(
 
     public BackupStatus {
         damaged = List.copyOf(damaged);
-        misdated = List.copyOf(misdated);
-        failedVerification = List.copyOf(failedVerification);
     }
 
     /** Whether the repository did not answer in time, so that it may be fine. */
@@ -107,52 +77,22 @@ public record BackupStatus(
                 Optional.of(why),
                 List.of(),
                 TrustedTime.at(now),
-                List.of(),
-                0,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                ListedBackups.NONE,
+                VerificationStatus.NONE,
+                RestoreHistory.NONE,
+                /* recorder= */ Optional.empty(),
+                /* recorderUnknown= */ Optional.empty(),
+                /* volumes= */ Optional.empty(),
                 DrillStatus.NONE,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
+                /* holds= */ List.of(),
+                /* openDamage= */ Optional.empty(),
+                /* locks= */ Optional.empty(),
                 StoredLayers.NONE);
     }
 
     /** Reads the state from the repository's snapshot documents. */
-    static BackupStatus of(Repository repository, String cluster, Instant now) {
-        return of(repository, cluster, now, VolumeStatus.Reader.NONE, Optional.empty());
-    }
-
-    static BackupStatus of(
-            Repository repository,
-            String cluster,
-            Instant now,
-            VolumeStatus.Reader volumes,
-            Optional<Duration> drillMaxAge) {
-        return of(repository, cluster, now, volumes, drillMaxAge, Optional.empty(), _ -> List.of());
-    }
-
-    static BackupStatus of(
-            Repository repository,
-            String cluster,
-            Instant now,
-            VolumeStatus.Reader volumes,
-            Optional<Duration> drillMaxAge,
-            Optional<ReportedRun> run,
-            Function<Map<Id, Snapshot>, List<Hold>> holds) {
+    static BackupStatus of(Repository repository, String cluster, Instant now, StatusRequest.BackupsReader reader) {
+        Optional<ReportedRun> run = reader.reportedRun(repository);
         Set<Id> damaged = ConcurrentHashMap.newKeySet();
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, why) -> damaged.add(id));
         // A bucket whose content was deleted or moved lists as empty too, but every repository has a key.
@@ -165,26 +105,17 @@ public record BackupStatus(
                 .sorted(Comparator.comparing(Backup::time))
                 .toList();
         TrustedTime time = TrustedTime.of(now, all, repository.snapshots().savedAt());
-        List<Backup> backups = time.correctlyDated(all);
+
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), time);
-        Optional<Backup> complete = Backup.latest(backups);
-        List<Backup> failed = all.stream()
-                .filter(backup -> evidence.verification(backup)
-                        .filter(entry -> !entry.good())
-                        .isPresent())
+        var verifications = VerificationStatus.of(evidence, cluster, all, time);
+        List<Backup> failed = verifications.failed();
+        List<Backup> intact = time.correctlyDated(all).stream()
+                .filter(backup -> !failed.contains(backup))
                 .toList();
-        Optional<Backup> usable = Backup.latest(
-                backups.stream().filter(backup -> !failed.contains(backup)).toList());
-        boolean isUsableVerified = usable.flatMap(evidence::verification)
-                .filter(good -> failed.stream()
-                        .flatMap(backup -> evidence.verification(backup).stream())
-                        .allMatch(bad -> good.begun().isAfter(bad.begun())))
-                .isPresent();
-        var history = new ClusterHistory(backups, new Backups(repository)::manifest);
         Optional<RecorderStatus> recorder = Optional.empty();
         Optional<Problem> recorderUnknown = Optional.empty();
         boolean isRecorderExpected = false;
-        var open = new ArrayList<>(holds.apply(snapshots));
+        var open = new ArrayList<>(reader.holds(repository, snapshots));
         try {
             ChangeLog log = ChangeLog.open(repository, cluster);
             recorder = RecorderStatus.of(log, evidence.last(Kind.CHANGES, cluster));
@@ -198,37 +129,19 @@ public record BackupStatus(
                 Optional.empty(),
                 damaged.stream().sorted(Comparator.comparing(Id::toString)).toList(),
                 time,
-                time.misdated(all),
-                all.size(),
-                backups.isEmpty() ? Optional.empty() : Optional.of(backups.getLast()),
-                complete,
-                complete.flatMap(evidence::verification),
-                evidence.lastVerified(backups, cluster),
-                failed,
-                usable,
-                isUsableVerified,
-                evidence.last(Kind.RESTORE, cluster),
-                evidence.lastGoodTest(cluster),
-                evidence.last(Kind.REHEARSAL, cluster).filter(entry -> !entry.good()),
-                history.change(),
-                complete.map(history::uid).filter(ClusterHistory::isCluster),
+                ListedBackups.of(repository, all, time),
+                verifications,
+                RestoreHistory.of(evidence, cluster),
                 recorder,
                 recorderUnknown,
-                volumes.of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
-                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, drillMaxAge),
+                reader.volumes().of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
+                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, reader.drillMaxAge()),
                 List.copyOf(open),
                 openDamage,
                 LockStatus.of(
                         repository,
                         all.stream().map(Backup::id).collect(Collectors.toSet()),
                         openDamage.isPresent() || !failed.isEmpty() || !damaged.isEmpty()),
-                StoredLayers.of(
-                        repository,
-                        backups.stream()
-                                .filter(backup -> !failed.contains(backup))
-                                .toList(),
-                        isRecorderExpected,
-                        run,
-                        CopyState.all(evidence, snapshots)));
+                StoredLayers.of(repository, intact, isRecorderExpected, run, CopyState.all(evidence, snapshots)));
     }
 }

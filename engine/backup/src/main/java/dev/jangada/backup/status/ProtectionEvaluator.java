@@ -118,16 +118,15 @@ record ProtectionEvaluator(
             return true;
         }
         BackupStatus backups = status.backups().orElse(null);
-        if (backups == null
-                || backups.failedVerification().isEmpty()
-                || backups.usable().isEmpty()) {
+        if (backups == null || backups.verifications().failed().isEmpty()) {
             return false;
         }
-        return backups.usable()
-                .get()
-                .time()
-                .plus(order.maxAge())
-                .isBefore(backups.time().now());
+        Optional<Backup> usable = backups.verifications().usable();
+        return usable.isPresent()
+                && usable.get()
+                        .time()
+                        .plus(order.maxAge())
+                        .isBefore(backups.time().now());
     }
 
     private Row facts(Layer layer) {
@@ -155,7 +154,7 @@ record ProtectionEvaluator(
                 row(
                         layer,
                         order.verifiedMaxAge().isPresent(),
-                        backups.verified().map(Backup::time));
+                        backups.verifications().verified().map(Backup::time));
             case OBJECT_LOCK ->
                 backups.locks().map(LockStatus::row).orElse(Row.of(layer, State.UNKNOWN, Optional.empty()));
             case DRILL -> drill(backups);
@@ -206,15 +205,16 @@ record ProtectionEvaluator(
     }
 
     private static Row objects(BackupStatus backups) {
-        Row row = row(Layer.OBJECTS, true, backups.usable().map(Backup::time));
-        if (backups.usable().isEmpty()) {
+        Optional<Backup> usable = backups.verifications().usable();
+        Row row = row(Layer.OBJECTS, true, usable.map(Backup::time));
+        if (usable.isEmpty()) {
             return row.with(State.FAILING);
         }
-        if (backups.usable().get().holds() == Backup.Holds.ALL) {
+        if (usable.get().holds() == Backup.Holds.ALL) {
             return row;
         }
         StoredLayers stored = backups.layers();
-        if (stored.manifest().isEmpty() || !stored.regular().equals(backups.usable())) {
+        if (stored.manifest().isEmpty() || !stored.regular().equals(usable)) {
             return row.omitting(Row.SOME);
         }
         return row.omitting(options(stored.manifest().get().selection()));

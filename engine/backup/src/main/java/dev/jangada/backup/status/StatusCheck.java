@@ -143,14 +143,7 @@ final class StatusCheck {
             try {
                 reader.read(open -> {
                     repository.complete(open);
-                    status.complete(Optional.of(BackupStatus.of(
-                            open,
-                            order.cluster(),
-                            now,
-                            reader.volumes(),
-                            reader.drillMaxAge(),
-                            reader.reportedRun(open),
-                            snapshots -> reader.holds(open, snapshots))));
+                    status.complete(Optional.of(BackupStatus.of(open, order.cluster(), now, reader)));
                     isOver.join();
                 });
             } catch (Problem unreadable) {
@@ -169,7 +162,8 @@ final class StatusCheck {
                         && backups.filter(stored -> StatusEvaluator.isOtherCluster(seen, stored))
                                 .isEmpty())
                 .isPresent();
-        Optional<Backup> backup = backups.flatMap(BackupStatus::usable).filter(_ -> isComparable);
+        Optional<Backup> backup =
+                backups.flatMap(stored -> stored.verifications().usable()).filter(_ -> isComparable);
         if (backup.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -321,16 +315,16 @@ final class StatusCheck {
             backups.ifPresentOrElse(findings::backups, findings::noRepository);
             api.status().ifPresent(seen -> backups.ifPresent(stored -> findings.sameCluster(seen, stored)));
         }
-        findings.restores(
-                order.restores(),
-                api.status().flatMap(ApiStatus::clusterUid).or(() -> backups.flatMap(BackupStatus::clusterUid)),
-                api.status().flatMap(ApiStatus::server));
+        Optional<String> clusterUid = api.status()
+                .flatMap(ApiStatus::clusterUid)
+                .or(() -> backups.flatMap(stored -> stored.listed().clusterUid()));
+        findings.restores(order.restores(), clusterUid, api.status().flatMap(ApiStatus::server));
         missing.ifPresent(findings::missing);
         StatusProbes.RunProbe runs = StatusProbes.probeRuns(order);
         findings.runs(runs, backups.flatMap(stored -> stored.layers().run()));
         findings.timer();
         findings.notifications();
-        findings.hooks(api.status().flatMap(ApiStatus::clusterUid).or(() -> backups.flatMap(BackupStatus::clusterUid)));
+        findings.hooks(clusterUid);
         runs.last().ifPresent(run -> backups.ifPresent(there -> findings.lastMade(run, there)));
         var copies = new CopyEvaluator(order, backups, now);
         findings.copies(copies);

@@ -193,7 +193,7 @@ final class StatusEvaluator {
     /** Reports a running cluster that is not the one in the newest backup, before a backup of it hides that. */
     void sameCluster(ApiStatus api, BackupStatus backups) {
         if (isOtherCluster(api, backups)) {
-            Backup last = backups.complete().orElseThrow();
+            Backup last = backups.listed().complete().orElseThrow();
             add(
                     new NextStep.OpenBackup(last),
                     FindingType.CLUSTER_NOT_IN_BACKUPS,
@@ -205,8 +205,8 @@ final class StatusEvaluator {
 
     static boolean isOtherCluster(ApiStatus api, BackupStatus backups) {
         return api.clusterUid().isPresent()
-                && backups.clusterUid().isPresent()
-                && !api.clusterUid().equals(backups.clusterUid());
+                && backups.listed().clusterUid().isPresent()
+                && !api.clusterUid().equals(backups.listed().clusterUid());
     }
 
     void certificate(Certificate certificate) {
@@ -255,26 +255,29 @@ final class StatusEvaluator {
             add(FindingType.RECORDER_MISSING, order.next().line("jangada", "schedule", "remove", "--continuous"));
         }
         backups.recorderUnknown().ifPresent(why -> add(FindingType.RECORDER_UNKNOWN, why));
-        backups.clusterChange()
+        backups.listed()
+                .clusterChange()
                 .ifPresent(change -> add(
                         new NextStep.OpenBackup(change.lastBefore().getFirst()),
                         FindingType.CLUSTER_CHANGED,
                         change.problem()));
-        if (backups.complete().isEmpty()) {
+        if (backups.listed().complete().isEmpty()) {
             add(new NextStep.CreateBackup(), FindingType.NO_BACKUP, order.cluster(), next("create"));
             return;
         }
-        Backup complete = backups.complete().get();
+        Backup complete = backups.listed().complete().get();
         Instant present = backups.time().now();
         age(complete, order.maxAge(), FindingType.BACKUP_TOO_OLD, present, new NextStep.CreateBackup(), next("create"));
-        backups.newest()
+        backups.listed()
+                .newest()
                 .filter(newest -> !newest.complete())
                 .ifPresent(newest -> add(
                         new NextStep.OpenBackup(newest),
                         FindingType.NEWEST_INCOMPLETE,
                         seconds(newest.time()),
                         next("show", newest.id().brief())));
-        backups.failedRehearsal()
+        backups.restores()
+                .failedRehearsal()
                 .ifPresent(entry -> add(FindingType.REHEARSAL_FAILED, seconds(entry.begun()), next("evidence")));
         order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
     }
@@ -282,7 +285,7 @@ final class StatusEvaluator {
     private void lastVerified(BackupStatus backups, Backup complete, Duration maxAge) {
         var step = new NextStep.OpenBackup(complete);
         String command = next("verify", "latest");
-        Optional<Backup> verified = backups.verified();
+        Optional<Backup> verified = backups.verifications().verified();
         if (verified.isPresent()) {
             age(
                     verified.get(),
@@ -323,11 +326,11 @@ final class StatusEvaluator {
         if (backups.time().isClockBehind()) {
             add(FindingType.CLOCK_BEHIND, seconds(now), seconds(backups.time().now()));
         }
-        if (!backups.misdated().isEmpty()) {
-            Backup last = backups.misdated().getLast();
+        if (!backups.listed().misdated().isEmpty()) {
+            Backup last = backups.listed().misdated().getLast();
             add(
                     FindingType.BACKUPS_MISDATED,
-                    backups.misdated().size(),
+                    backups.listed().misdated().size(),
                     last.id().brief(),
                     seconds(last.time()),
                     next("forget", last.id().brief()));
@@ -400,11 +403,13 @@ final class StatusEvaluator {
             return;
         }
         Instant made = Instant.ofEpochSecond(seconds);
-        boolean isThere = backups.complete()
+        boolean isThere = backups.listed()
+                        .complete()
                         .filter(newest -> !newest.time().isBefore(made))
                         .isPresent()
                 // A backup that a fast clock has dated is there too, and has its own finding.
-                || backups.misdated().stream().anyMatch(backup -> !backup.time().isBefore(made));
+                || backups.listed().misdated().stream()
+                        .anyMatch(backup -> !backup.time().isBefore(made));
         if (!isThere && !backups.time().isAhead(made)) {
             add(new NextStep.CreateBackup(), FindingType.LAST_MADE_MISSING, seconds(made));
         }
@@ -428,12 +433,14 @@ final class StatusEvaluator {
 
     /** Reports every damaged backup, however old: backups share data, so the damage may be in newer ones too. */
     private void damaged(BackupStatus backups) {
-        List<Backup> failed = backups.failedVerification().reversed();
+        VerificationStatus verifications = backups.verifications();
+        List<Backup> failed = verifications.failed().reversed();
         if (failed.isEmpty()) {
             return;
         }
-        Optional<Backup> suspect = backups.usable().filter(_ -> !backups.isUsableVerified());
-        Problem advice = backups.usable()
+        Optional<Backup> suspect = verifications.usable().filter(_ -> !verifications.isUsableVerified());
+        Problem advice = verifications
+                .usable()
                 .map(usable -> usable.id().brief())
                 .map(id -> suspect.isPresent()
                         ? new Problem(ExitCode.DONE, StatusMessage.VERIFY_OTHER, id, next("verify", id))

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,15 +142,15 @@ class DrillStatusTest {
         assertThat(codes()).containsExactly("NOTE drill-not-run");
         drill(backup, Verdict.NOT_RUN, 16);
         assertThat(codes()).containsExactly("NOTE drill-not-run", "DEGRADED drill-too-old");
-        assertThat(status().rehearsed()).isEmpty();
-        assertThat(status().failedVerification()).isEmpty();
+        assertThat(status().restores().rehearsed()).isEmpty();
+        assertThat(status().verifications().failed()).isEmpty();
         assertThat(metrics()).contains("jangada_drill_last_passed_timestamp_seconds{cluster=\"production\"} 0\n");
         assertThat(month().failures()).isZero();
         assertThat(month().lastRehearsed()).isEmpty();
 
         EvidenceEntry passed = drill(backup, Verdict.PASSED, 1);
         assertThat(codes()).isEmpty();
-        assertThat(status().rehearsed()).contains(passed);
+        assertThat(status().restores().rehearsed()).contains(passed);
         assertThat(month().lastRehearsed()).contains(passed);
     }
 
@@ -165,7 +166,17 @@ class DrillStatusTest {
     }
 
     private BackupStatus status() {
-        return BackupStatus.of(repository, "production", NOW, VolumeStatus.Reader.NONE, maxAge);
+        return BackupStatus.of(repository, "production", NOW, new StatusRequest.BackupsReader() {
+            @Override
+            public void read(Consumer<Repository> reader) {
+                reader.accept(repository);
+            }
+
+            @Override
+            public Optional<Duration> drillMaxAge() {
+                return maxAge;
+            }
+        });
     }
 
     private List<StatusFinding> findings() {

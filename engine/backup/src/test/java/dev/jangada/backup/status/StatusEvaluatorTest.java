@@ -187,7 +187,7 @@ class StatusEvaluatorTest {
                     .hasMessageContaining("jangada repository check");
             repository.forget(List.of(good.id()));
             assertThat(codes(backups(repository))).isEmpty();
-            assertThat(BackupStatus.of(repository, "another", NOW).count()).isZero();
+            assertThat(status(repository, "another").listed().count()).isZero();
         }
     }
 
@@ -282,13 +282,13 @@ class StatusEvaluatorTest {
 
     private StatusEvaluator lastMade(RunStatus run, Repository repository) {
         StatusEvaluator findings = findings();
-        findings.lastMade(run, BackupStatus.of(repository, "production", NOW));
+        findings.lastMade(run, status(repository, "production"));
         return findings;
     }
 
     private StatusEvaluator backups(Repository repository) {
         StatusEvaluator findings = findings();
-        findings.backups(BackupStatus.of(repository, "production", NOW));
+        findings.backups(status(repository, "production"));
         return findings;
     }
 
@@ -406,5 +406,9 @@ class StatusEvaluatorTest {
 
     private static void runs(StatusEvaluator findings, StatusProbes.RunProbe runs) {
         findings.runs(runs, Optional.empty());
+    }
+
+    private static BackupStatus status(Repository repository, String cluster) {
+        return BackupStatus.of(repository, cluster, NOW, reader -> reader.accept(repository));
     }
 }

@@ -72,8 +72,8 @@ final class DocumentDraft {
                 .distinct()
                 .toList();
         backups = read.map(stored -> new StatusDocument.Backups(
-                stored.usable().map(Backup::time),
-                stored.verified().map(Backup::time),
+                stored.verifications().usable().map(Backup::time),
+                stored.verifications().verified().map(Backup::time),
                 stored.drills().lastPassed().map(EvidenceEntry::begun),
                 stored.drills().failed().map(outcome -> outcome.drill().begun()),
                 codes));

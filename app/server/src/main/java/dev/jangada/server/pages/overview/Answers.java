@@ -25,6 +25,7 @@ import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusFinding.Area;
 import dev.jangada.backup.status.StatusFinding.Severity;
+import dev.jangada.backup.status.VerificationStatus;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -159,7 +160,8 @@ record Answers(
                 question,
                 p(goodBackup(backups)),
                 facts(
-                        backups.newest()
+                        backups.listed()
+                                .newest()
                                 .map(newest -> fact(
                                         OverviewMessage.NEWEST,
                                         toBackup(newest),
@@ -169,38 +171,41 @@ record Answers(
                                                 : OverviewMessage.NEWEST_PARTIAL)),
                         fact(
                                 OverviewMessage.VERIFIED,
-                                backups.verified()
+                                backups.verifications()
+                                        .verified()
                                         .map(this::toBackup)
                                         .orElseGet(() -> Html.all(OverviewMessage.NEVER))),
-                        backups.failedVerification().isEmpty()
+                        backups.verifications().failed().isEmpty()
                                 ? Html.NONE
                                 : fact(
                                         OverviewMessage.DAMAGED,
-                                        toBackup(backups.failedVerification().getLast()),
+                                        toBackup(
+                                                backups.verifications().failed().getLast()),
                                         text(
                                                 OverviewMessage.AND_MORE,
-                                                backups.failedVerification().size() - 1))));
+                                                backups.verifications().failed().size() - 1))));
     }
 
     private Html goodBackup(BackupStatus backups) {
+        VerificationStatus verifications = backups.verifications();
         boolean isOld = status.findings().stream()
                 .anyMatch(finding -> finding.area() == Area.BACKUPS && finding.severity() != Severity.NOTE);
-        if (!backups.failedVerification().isEmpty() && !backups.isUsableVerified()) {
+        if (!verifications.failed().isEmpty() && !verifications.isUsableVerified()) {
             return Mark.BAD.with(
-                    backups.usable().isPresent() ? OverviewMessage.DAMAGE_FOUND : OverviewMessage.ALL_DAMAGED);
+                    verifications.usable().isPresent() ? OverviewMessage.DAMAGE_FOUND : OverviewMessage.ALL_DAMAGED);
         }
-        if (backups.verified().filter(isPartial).isPresent()) {
+        if (verifications.verified().filter(isPartial).isPresent()) {
             return Mark.PARTIAL.with(text(
                     OverviewMessage.YES_PARTIAL,
-                    format.age(backups.verified().get().time())));
+                    format.age(verifications.verified().get().time())));
         }
-        if (backups.verified().isPresent()) {
+        if (verifications.verified().isPresent()) {
             return (isOld ? Mark.WARN : Mark.OK)
                     .with(text(
                             OverviewMessage.YES_OLD,
-                            format.age(backups.verified().get().time())));
+                            format.age(verifications.verified().get().time())));
         }
-        return backups.complete().isPresent()
+        return backups.listed().complete().isPresent()
                 ? Mark.UNKNOWN.with(OverviewMessage.ONLY_UNVERIFIED)
                 : Mark.NONE.with(OverviewMessage.NO_BACKUP);
     }
@@ -217,7 +222,7 @@ record Answers(
             return sheet("restore", question, p(unknown()));
         }
         BackupStatus backups = known.get();
-        Optional<EvidenceEntry> tested = backups.rehearsed();
+        Optional<EvidenceEntry> tested = backups.restores().rehearsed();
         Optional<EvidenceEntry> drill = backups.drills().last();
         return sheet(
                 "restore",
@@ -227,18 +232,19 @@ record Answers(
                         drill.map(entry -> fact(OverviewMessage.LAST_DRILL, drill(entry))),
                         tested.filter(entry -> entry.kind() != Evidence.Kind.DRILL)
                                 .map(entry -> fact(OverviewMessage.REHEARSED, done(entry))),
-                        backups.restored().map(entry -> fact(OverviewMessage.LAST_RESTORE, done(entry)))));
+                        backups.restores().restored().map(entry -> fact(OverviewMessage.LAST_RESTORE, done(entry)))));
     }
 
     private Html restoreWorks(BackupStatus backups) {
         if (backups.drills().failed().isPresent()) {
             return Mark.BAD.with(OverviewMessage.DRILL_FAILED);
         }
-        if (backups.failedRehearsal().isPresent()) {
+        if (backups.restores().failedRehearsal().isPresent()) {
             return Mark.WARN.with(OverviewMessage.REHEARSAL_FAILED);
         }
         boolean isOverdue = status.findings().stream().anyMatch(finding -> finding.type() == FindingType.DRILL_TOO_OLD);
-        return backups.rehearsed()
+        return backups.restores()
+                .rehearsed()
                 .map(entry -> (isOverdue ? Mark.WARN : Mark.OK)
                         .with(text(OverviewMessage.REHEARSED_AGO, format.age(entry.begun()))))
                 .orElseGet(() -> Mark.UNKNOWN.with(OverviewMessage.NEVER_REHEARSED));

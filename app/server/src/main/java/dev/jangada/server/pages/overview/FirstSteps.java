@@ -33,7 +33,8 @@ final class FirstSteps {
     /** Whether this is a first start: the repository answers and has no backup, and nothing suggests that backups or etcd were lost. */
     static boolean apply(ClusterStatus status) {
         return status.backups()
-                        .filter(backups -> backups.unreadable().isEmpty() && backups.count() == 0)
+                        .filter(backups -> backups.unreadable().isEmpty()
+                                && backups.listed().count() == 0)
                         .isPresent()
                 && status.incident().isEmpty()
                 && !Headline.isDown(status, Area.ETCD);

@@ -101,18 +101,19 @@ final class Headline {
             return OverviewMessage.BACKUP_UNKNOWN;
         }
         BackupStatus known = backups.get();
-        if (known.newest().isEmpty()) {
+        if (known.listed().newest().isEmpty()) {
             return OverviewMessage.BACKUP_NONE;
         }
-        if (known.clusterChange().isPresent()) {
+        if (known.listed().clusterChange().isPresent()) {
             return OverviewMessage.BACKUP_OTHER_CLUSTER;
         }
-        if (!known.newest().get().complete()
-                || known.complete().isEmpty()
-                || isPartial.test(known.newest().get())) {
+        if (!known.listed().newest().get().complete()
+                || known.listed().complete().isEmpty()
+                || isPartial.test(known.listed().newest().get())) {
             return OverviewMessage.BACKUP_PARTIAL;
         }
-        return known.verification()
+        return known.verifications()
+                .ofComplete()
                 .map(EvidenceEntry::good)
                 .map(good -> good ? OverviewMessage.BACKUP_VERIFIED : OverviewMessage.BACKUP_DAMAGED)
                 .orElse(OverviewMessage.BACKUP_NOT_VERIFIED);
