@@ -1,25 +1,14 @@
 package dev.jangada.operations.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.holds.Hold;
-import dev.jangada.backup.schedule.CopyStateFile;
-import dev.jangada.backup.schedule.RunStatusFile;
-import dev.jangada.backup.schedule.Step;
-import dev.jangada.backup.schedule.Systemd;
-import dev.jangada.backup.schedule.UnitFiles;
-import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.ControlPlaneStatus;
 import dev.jangada.backup.status.InterruptedRestore;
-import dev.jangada.backup.status.ReportedRun;
-import dev.jangada.backup.status.Setup;
 import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.backup.status.StatusRequest.Connector;
 import dev.jangada.backup.status.StatusRequest.Hosts;
 import dev.jangada.backup.status.StatusRequest.HostsOpener;
-import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
@@ -29,41 +18,22 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.ObjectNames;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.Restores;
-import dev.jangada.kube.model.Json;
-import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
-import dev.jangada.operations.holds.Holds;
-import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.procedure.ProcedureFinder;
-import dev.jangada.operations.volumestate.PendingHooks;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.format.Id;
-import dev.jangada.repository.format.Snapshot;
-import dev.jangada.settings.ScheduleSettings;
-import dev.jangada.settings.Settings;
-import dev.jangada.settings.VolumeSettings;
-import dev.jangada.volumes.maintenance.VolumeStatusReader;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Collects the status of a cluster, or of a part of it.
@@ -127,25 +97,18 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
      * @throws Problem if the etcd settings, or an inventory that the caller passes, are invalid
      */
     public StatusRequest plan(String name, BackupsReader backups) {
-        ScheduleSettings schedule = cluster.settings().schedule();
+        StatusRequestBuilder request = request(name);
         Optional<HostsOpener> hosts = allHosts();
+        hosts.ifPresent(request::hosts);
+        if (!cluster.settings().schedule().copyOnly()) {
+            request.api(() -> connect(known(hosts)));
+        }
+        cluster.etcd().find().ifPresent(request::etcd);
         // The check of the hosts already warns about the inventory.
         var recoveries = new ProcedureFinder(cluster.withDialog(Notices.SILENT, UserPrompt.NONE));
-        return new StatusRequest(
-                name,
-                schedule.copyOnly() ? Optional.empty() : Optional.of(() -> connect(known(hosts))),
-                cluster.etcd().find(),
-                cluster.repository().isConfigured() ? Optional.of(withVolumes(name, backups)) : Optional.empty(),
-                Optional.of(RunStatusFile.in(cluster.stateFolder(), name)),
-                schedule.maxAge(),
-                verifiedMaxAge(),
-                hosts,
-                timeout,
-                cluster.user().prompt()::asked,
-                this::suggestion,
-                () -> interrupted(cluster.restores()),
-                Optional.of(recoveries::unfinished),
-                setup(name));
+        return request.protection(cluster.repository().isConfigured() ? Optional.of(backups) : Optional.empty(), clock)
+                .unfinished(() -> interrupted(cluster.restores()), recoveries::unfinished)
+                .build();
     }
 
     /**
@@ -195,37 +158,19 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
     private ControlPlaneStatus controlPlane(HostConnections connected, boolean compareHashes) {
         var hosts = new Hosts(
                 connected.all(), 0, compareHashes, () -> new Connector(host -> connected.get(host.name()), () -> {}));
-        return withoutBackups(UNNAMED, Optional.empty(), Optional.empty(), Optional.of(() -> hosts))
-                .controlPlane();
+        return check(request(UNNAMED).hosts(() -> hosts)).controlPlane();
     }
 
     /** Checks only the API server and etcd, after a scheduled run, which has just compared the data of etcd's members. */
     public ClusterStatus apiAndEtcd(String name) {
-        return withoutBackups(
-                name,
-                Optional.of(() -> connect(List.of())),
-                cluster.etcd().find().map(EtcdAccess::withoutHashComparison),
-                Optional.empty());
+        StatusRequestBuilder request = request(name).api(() -> connect(List.of()));
+        cluster.etcd().find().map(EtcdAccess::withoutHashComparison).ifPresent(request::etcd);
+        return check(request);
     }
 
     /** Checks only the backups in a repository. */
     public ClusterStatus backups(String name, BackupsReader backups) {
-        var request = new StatusRequest(
-                name,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(withVolumes(name, backups)),
-                Optional.of(RunStatusFile.in(cluster.stateFolder(), name)),
-                cluster.settings().schedule().maxAge(),
-                verifiedMaxAge(),
-                Optional.empty(),
-                timeout,
-                cluster.user().prompt()::asked,
-                this::suggestion,
-                List::of,
-                Optional.empty(),
-                setup(name));
-        return ClusterStatus.of(request, clock);
+        return check(request(name).protection(Optional.of(backups), clock));
     }
 
     /**
@@ -240,7 +185,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 0,
                 false,
                 () -> Connector.of(cluster.hosts().connector(found, StatusRequest.scaled(CONNECT_TIMEOUT, timeout))));
-        return withoutBackups(name, Optional.empty(), Optional.empty(), Optional.of(() -> host));
+        return check(request(name).hosts(() -> host));
     }
 
     /**
@@ -250,142 +195,15 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
      * @param found the hosts of the cluster
      */
     public ClusterStatus hosts(String name, ClusterHosts found, List<Host> some) {
-        return withoutBackups(
-                name, Optional.empty(), Optional.empty(), Optional.of(() -> chosen(found, some, timeout)));
+        return check(request(name).hosts(() -> chosen(found, some, timeout)));
     }
 
-    private ClusterStatus withoutBackups(
-            String name,
-            Optional<Supplier<StatusRequest.Api>> api,
-            Optional<EtcdAccess> etcd,
-            Optional<HostsOpener> hosts) {
-        var request = new StatusRequest(
-                name,
-                api,
-                etcd,
-                Optional.empty(),
-                Optional.empty(),
-                Duration.ZERO,
-                Optional.empty(),
-                hosts,
-                timeout,
-                cluster.user().prompt()::asked,
-                this::suggestion,
-                List::of,
-                Optional.empty());
-        return ClusterStatus.of(request, clock);
+    private StatusRequestBuilder request(String name) {
+        return new StatusRequestBuilder(cluster, name, timeout);
     }
 
-    private Optional<Duration> verifiedMaxAge() {
-        ScheduleSettings schedule = cluster.settings().schedule();
-        return schedule.verify().every().map(every -> schedule.maxAge().plus(every));
-    }
-
-    private Setup setup(String name) {
-        Settings settings = cluster.settings();
-        var targets = new Targets(settings.notifications(), cluster.user().environment());
-        return new Setup(
-                !targets.all().isEmpty(),
-                targets.outbox(cluster, name, Locale.ENGLISH, clock).flatMap(Outbox::oldestUnsent),
-                userWhoseTimerNeedsLogin(name),
-                Optional.of(RunStatusFile.ofVolumes(cluster.stateFolder(), name))
-                        .filter(_ -> settings.volumes().enabled()),
-                new PendingHooks(cluster, name)::pods,
-                new Setup.Copies(
-                        cluster.repository().copies().stream()
-                                .map(copy -> CopyStateFile.in(cluster.stateFolder(), name, copy.name()))
-                                .toList(),
-                        // A backup is copied after its volumes.
-                        settings.schedule()
-                                .maxAge()
-                                .plus(
-                                        settings.volumes().enabled()
-                                                ? settings.volumes().timeout()
-                                                : Duration.ZERO),
-                        copy -> protectedUntil(name, copy)));
-    }
-
-    /** Only this machine knows it, because a status does not contact the copies. */
-    private Optional<Instant> protectedUntil(String name, String copy) {
-        try {
-            return RunStatusFile.ofCopy(cluster.stateFolder(), name, copy)
-                    .read()
-                    .flatMap(run -> run.result(Step.PROTECT))
-                    .map(result -> result.numbers().get("protectedUntil"))
-                    .map(Instant::ofEpochSecond);
-        } catch (Problem replacedByTheNextRun) {
-            return Optional.empty();
-        }
-    }
-
-    private Optional<String> userWhoseTimerNeedsLogin(String name) {
-        String timer =
-                UnitFiles.name(cluster.member().map(FleetMember::unitName).orElse(name)) + ".timer";
-        return Systemd.here(Scope.USER, cluster.user().folders())
-                .filter(systemd -> Files.exists(systemd.directory().resolve(timer)) && !Systemd.lingers())
-                .map(_ -> System.getProperty("user.name"));
-    }
-
-    /** Reads the run from the status document; {@code docs/design} describes its fields. */
-    private static Optional<ReportedRun> reportedRun(Repository repository, String name) {
-        try {
-            JsonNode json =
-                    Json.mapper().readTree(repository.loadStatus("cluster.json").orElse("{}"));
-            return json.optional("run")
-                    .filter(_ -> json.path("cluster").asText().equals(name))
-                    .map(run -> new ReportedRun(
-                            Instant.parse(run.path("begunAt").asText()),
-                            run.optional("failure")
-                                    .map(failure -> failure.path("step").asText() + " ("
-                                            + failure.path("code").asText() + ")")));
-        } catch (Problem | IOException | DateTimeException reportedByTheFleet) {
-            return Optional.empty();
-        }
-    }
-
-    /** The age of a run counts from its start, so the limit includes the time that the next one may take. */
-    private BackupsReader withVolumes(String name, BackupsReader backups) {
-        VolumeSettings volumes = cluster.settings().volumes();
-        Optional<Duration> maxAge = volumes.every()
-                .every()
-                .filter(_ -> volumes.enabled())
-                .map(every -> cluster.settings().schedule().maxAge().plus(every).plus(volumes.timeout()));
-        return new BackupsReader() {
-            @Override
-            public void read(Consumer<Repository> reader) {
-                backups.read(reader);
-            }
-
-            @Override
-            public VolumeStatus.Reader volumes() {
-                return new VolumeStatusReader(name, maxAge);
-            }
-
-            @Override
-            public Optional<ReportedRun> reportedRun(Repository repository) {
-                return CollectStatus.reportedRun(repository, name);
-            }
-
-            @Override
-            public List<Hold> holds(Repository repository, Map<Id, Snapshot> snapshots) {
-                return Holds.list(repository, snapshots, name);
-            }
-
-            @Override
-            public boolean expectsLocks() {
-                return cluster.repository().locksFiles();
-            }
-
-            // One drill may be missed, or spent on an older backup that fails.
-            @Override
-            public Optional<Duration> drillMaxAge() {
-                Settings settings = cluster.settings();
-                return settings.drill()
-                        .interval()
-                        .map(every ->
-                                every.multipliedBy(2).plus(settings.schedule().maxAge()));
-            }
-        };
+    private ClusterStatus check(StatusRequestBuilder request) {
+        return ClusterStatus.of(request.build(), clock);
     }
 
     private static List<InterruptedRestore> interrupted(Restores restores) {
@@ -449,12 +267,5 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 all.size() - asked.size(),
                 cluster.settings().cluster().etcd().compareHashes(),
                 () -> Connector.of(cluster.hosts().connector(found, connectTimeout)));
-    }
-
-    /** Only scheduled runs report to the overview of a fleet, so after a manual backup the cluster would stay critical there. */
-    private String suggestion(String... words) {
-        return cluster.member().isPresent() && List.of(words).equals(List.of("jangada", "backup", "create"))
-                ? cluster.hints().command("jangada", "schedule", "run")
-                : cluster.hints().command(words);
     }
 }
