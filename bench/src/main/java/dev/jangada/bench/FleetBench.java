@@ -110,7 +110,9 @@ final class FleetBench {
                         Optional.of("v1.34.3"),
                         Optional.empty(),
                         Optional.of(time.plus(Duration.ofDays(300))),
-                        hasRecorder(cluster))
+                        hasRecorder(cluster),
+                        /* verdict= */ Optional.empty(),
+                        /* incident= */ Optional.empty())
                 .json();
         if (kind != MISSING) {
             StatusFile.save(backend, StatusDocument.FILE, kind == DAMAGED ? json.substring(0, 80) : json, KEY);

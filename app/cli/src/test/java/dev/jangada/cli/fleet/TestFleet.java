@@ -24,10 +24,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,6 +63,27 @@ record TestFleet(Path folder) {
     Repository add(String name, String more) throws IOException {
         settings(name, repository(name).toString(), more);
         return init(new LocalBackend(repository(name)));
+    }
+
+    /** Adds a cluster whose last run was three hours ago, and succeeded. */
+    void addHealthy(String name) throws IOException {
+        addReporting(name, Instant.now().minus(Duration.ofHours(3)), json -> json);
+    }
+
+    /** Adds a cluster with a changed {@link #document}. */
+    void addReporting(String name, Instant lastRun, UnaryOperator<String> change) throws IOException {
+        try (Repository repository = add(name, "")) {
+            repository.saveStatus(StatusDocument.FILE, change.apply(document(name, lastRun)));
+        }
+    }
+
+    /** The status document of a successful run, as versions without the table of protection write it. */
+    static String document(String name, Instant run) {
+        return """
+            {"formatVersion":1,"cluster":"%1$s","writtenAt":"%2$s","tool":"jangada 9.9",\
+            "run":{"begunAt":"%2$s","endedAt":"%2$s","clusterDown":false},"unfinished":[],\
+            "backups":{"lastGood":"%2$s","lastVerified":"%2$s","lastPassedDrill":"%2$s","findings":[]},\
+            "kubernetes":"v1.34.3","certificateExpiry":"%3$s","recorder":false}""".formatted(name, run, Instant.now().plus(Duration.ofDays(200)));
     }
 
     static Repository init(Backend backend) {
@@ -118,6 +143,13 @@ record TestFleet(Path folder) {
 
     JsonNode row(String name) throws IOException {
         return Objects.requireNonNull(overview().get(name));
+    }
+
+    /** Each row of the overview as its name and its {@link #summary}. */
+    List<String> summaries(String... options) throws IOException {
+        return overview(options).entrySet().stream()
+                .map(row -> row.getKey() + ": " + summary(row.getValue()))
+                .toList();
     }
 
     /** The verdict of a row, followed by the codes of its findings. */

@@ -15,15 +15,18 @@ import java.util.stream.Stream;
 
 /** The next version of a {@link StatusDocument}. What its writer does not know stays as it was. */
 final class DocumentDraft {
-    Optional<StatusDocument.Run> run;
-    List<Instant> unfinished;
-    Optional<StatusDocument.Backups> backups;
+    Optional<StatusDocument.Run> run = Optional.empty();
+    List<Instant> unfinished = List.of();
+    Optional<StatusDocument.Backups> backups = Optional.empty();
     boolean hasRecorder;
-    Optional<Instant> incident;
-    private Optional<String> kubernetes;
-    private Optional<String> identity;
-    private Optional<Instant> certificateExpiry;
-    private Optional<ReportedVerdict> verdict;
+    Optional<Instant> incident = Optional.empty();
+    private Optional<String> kubernetes = Optional.empty();
+    private Optional<String> identity = Optional.empty();
+    private Optional<Instant> certificateExpiry = Optional.empty();
+    private Optional<ReportedVerdict> verdict = Optional.empty();
+
+    /** The first version. */
+    DocumentDraft() {}
 
     DocumentDraft(StatusDocument old) {
         run = old.run();

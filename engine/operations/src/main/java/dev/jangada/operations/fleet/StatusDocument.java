@@ -43,33 +43,6 @@ public record StatusDocument(
     /** The name of the file in {@code status/}. */
     public static final String FILE = "cluster.json";
 
-    /** A document as older versions write it. */
-    public StatusDocument(
-            String cluster,
-            Instant written,
-            String tool,
-            Optional<Run> run,
-            List<Instant> unfinished,
-            Optional<Backups> backups,
-            Optional<String> kubernetes,
-            Optional<String> identity,
-            Optional<Instant> certificateExpiry,
-            boolean hasRecorder) {
-        this(
-                cluster,
-                written,
-                tool,
-                run,
-                unfinished,
-                backups,
-                kubernetes,
-                identity,
-                certificateExpiry,
-                hasRecorder,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     public StatusDocument {
         unfinished = List.copyOf(unfinished);
     }

@@ -73,7 +73,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
 
     /** Removes the last run, after the user has removed the schedule. */
     public void scheduleRemoved() {
-        if (stored().filter(document -> document.cluster().equals(name)).isPresent()) {
+        if (own().isPresent()) {
             update(draft -> {
                 draft.run = Optional.empty();
                 draft.unfinished = List.of();
@@ -101,10 +101,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
         }
         var publisher = new StatusPublisher(cluster, name, repository, cluster.clock());
         try {
-            if (publisher
-                    .stored()
-                    .filter(document -> document.cluster().equals(name))
-                    .isPresent()) {
+            if (publisher.own().isPresent()) {
                 publisher.refresh();
             }
         } catch (Problem problem) {
@@ -126,7 +123,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
         var document = new RecorderDocument(name, clock.instant(), cluster.tool(), storedUpTo);
         repository.saveStatus(RecorderDocument.FILE, document.json());
         if (stored.filter(StatusDocument::hasRecorder).isEmpty()) {
-            var draft = new DocumentDraft(current());
+            DocumentDraft draft = draft();
             draft.refresh(backups());
             draft.hasRecorder = true;
             save(draft);
@@ -141,7 +138,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
 
     private void update(Consumer<DocumentDraft> change) {
         try {
-            var draft = new DocumentDraft(current());
+            DocumentDraft draft = draft();
             change.accept(draft);
             save(draft);
         } catch (Problem problem) {
@@ -154,20 +151,14 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
         return repository.loadStatus(StatusDocument.FILE).flatMap(StatusPublisher::ifReadable);
     }
 
-    /** The stored document, or an empty one in place of one that is missing, forged or about another cluster. */
-    private StatusDocument current() {
-        return stored().filter(document -> document.cluster().equals(name))
-                .orElseGet(() -> new StatusDocument(
-                        name,
-                        clock.instant(),
-                        cluster.tool(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false));
+    /** The stored document, unless it is about another cluster. */
+    private Optional<StatusDocument> own() {
+        return stored().filter(document -> document.cluster().equals(name));
+    }
+
+    /** The next document. It starts empty if the stored one is missing, forged or about another cluster. */
+    private DocumentDraft draft() {
+        return own().map(DocumentDraft::new).orElseGet(DocumentDraft::new);
     }
 
     private static Optional<StatusDocument> ifReadable(String json) {
