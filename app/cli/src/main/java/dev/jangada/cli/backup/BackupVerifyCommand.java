@@ -63,7 +63,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
         VerifyBackup.Result result;
         try (VerifyBackup verify = VerifyBackup.plan(use.cluster(jangada), id, allClusters);
                 var rendering = new Rendering()) {
-            result = verify.run(new VerifyBackup.Request(withVolumes, !noEvidence), rendering);
+            var depth = withVolumes ? VerifyBackup.VolumeDepth.READ : VerifyBackup.VolumeDepth.LIST;
+            result = verify.run(new VerifyBackup.Request(depth, !noEvidence), rendering);
         }
         result.warnings().forEach(jangada.terminal()::warn);
         volumes(result.volumes(), result.verification().backup());

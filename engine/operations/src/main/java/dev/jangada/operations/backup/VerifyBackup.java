@@ -17,12 +17,15 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -30,23 +33,27 @@ import java.util.function.Function;
  * to its packs and to everything else that it affects.
  */
 public final class VerifyBackup implements AutoCloseable {
+    /** How much is checked of the volume data that a backup needs. */
+    public enum VolumeDepth {
+        /** Nothing. */
+        IGNORE,
+        /** That it exists, and is not known to be damaged. */
+        LIST,
+        /** All of its content. */
+        READ
+    }
+
     /**
      * What to verify.
      *
-     * @param withVolumes whether the volume data that the backup needs is read
-     * @param listsVolumes whether it must exist and not be known as damaged, even if it is not read
      * @param storeEvidence whether the verdict is stored in the repository
      */
-    public record Request(boolean withVolumes, boolean listsVolumes, boolean storeEvidence) {
+    public record Request(VolumeDepth volumes, boolean storeEvidence) {
         /** For a scheduled run, which looks for missing volume backups itself, with the help of the cache. */
-        public static final Request SCHEDULED = new Request(false, false, true);
+        public static final Request SCHEDULED = new Request(VolumeDepth.IGNORE, true);
 
-        public static final Request ALL = new Request(true, true);
-        public static final Request WITHOUT_VOLUMES = new Request(false, true);
-
-        public Request(boolean withVolumes, boolean storeEvidence) {
-            this(withVolumes, true, storeEvidence);
-        }
+        public static final Request ALL = new Request(VolumeDepth.READ, true);
+        public static final Request WITHOUT_VOLUMES = new Request(VolumeDepth.LIST, true);
     }
 
     /** Follows a verification. */
@@ -155,9 +162,13 @@ public final class VerifyBackup implements AutoCloseable {
             record(repository, verification, cluster.tool()).ifPresent(warnings::add);
         }
         listener.verified(verification);
-        if (!request.listsVolumes()) {
+        Set<DamageLog.Scope> suspects = EnumSet.noneOf(DamageLog.Scope.class);
+        if (!verification.valid()) {
+            suspects.add(DamageLog.Scope.OUTER);
+        }
+        if (request.volumes() == VolumeDepth.IGNORE) {
             if (request.storeEvidence()) {
-                warnings.addAll(check.reassess(!verification.valid(), false));
+                warnings.addAll(check.reassess(suspects));
             }
             return new Result(
                     verification, new Volumes(Volumes.State.OMITTED, 0, Optional.empty(), List.of()), warnings);
@@ -165,14 +176,17 @@ public final class VerifyBackup implements AutoCloseable {
         var catalog = RepositoryCatalog.of(repository);
         RestorePoint point = catalog.point(backup);
         // Users without volume backups need no access to their repository.
-        boolean mayHaveVolumes = request.withVolumes()
+        boolean mayHaveVolumes = request.volumes() == VolumeDepth.READ
                 || !catalog.runs(Optional.of(backup.cluster())).isEmpty();
         VolumeNeeds needs = mayHaveVolumes ? point.needs() : VolumeNeeds.NONE;
         Optional<Problem> missing = point.missing().problem(repository.location());
         boolean isNeeded = !needs.volumes().isEmpty() || missing.isPresent();
-        boolean readsVolumes = isNeeded && request.withVolumes();
+        boolean readsVolumes = isNeeded && request.volumes() == VolumeDepth.READ;
+        if (missing.isPresent() && !readsVolumes) {
+            suspects.add(DamageLog.Scope.NESTED);
+        }
         if (request.storeEvidence()) {
-            warnings.addAll(check.reassess(!verification.valid(), missing.isPresent() && !readsVolumes));
+            warnings.addAll(check.reassess(suspects));
         }
         Volumes volumes;
         if (readsVolumes) {
@@ -185,13 +199,7 @@ public final class VerifyBackup implements AutoCloseable {
                     missingInCluster(catalog).or(read::damage),
                     affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
         } else if (isNeeded) {
-            OpenDamage known = OpenDamage.read(repository);
-            List<VolumeBackup> affected = affected(needs.volumes(), known);
-            Optional<Problem> damage = known.only(LossKind.VOLUME_BACKUP::equals)
-                    .of(Optional.of(backup.cluster()))
-                    .problem()
-                    .filter(_ -> !affected.isEmpty());
-            volumes = new Volumes(Volumes.State.OMITTED, 0, missing.or(() -> damage), affected);
+            volumes = unread(needs, missing);
         } else {
             volumes = new Volumes(Volumes.State.NONE, 0, Optional.empty(), List.of());
         }
@@ -199,6 +207,17 @@ public final class VerifyBackup implements AutoCloseable {
             StatusPublisher.refresh(cluster, repository, backup.cluster());
         }
         return new Result(verification, volumes, warnings);
+    }
+
+    /** What earlier checks have found in volume data that is not read now. */
+    private Volumes unread(VolumeNeeds needs, Optional<Problem> missing) {
+        OpenDamage known = OpenDamage.read(repository);
+        List<VolumeBackup> affected = affected(needs.volumes(), known);
+        Optional<Problem> damage = known.only(LossKind.VOLUME_BACKUP::equals)
+                .of(Optional.of(backup.cluster()))
+                .problem()
+                .filter(_ -> !affected.isEmpty());
+        return new Volumes(Volumes.State.OMITTED, 0, missing.or(() -> damage), affected);
     }
 
     private Optional<Problem> missingInCluster(RepositoryCatalog catalog) {

@@ -20,10 +20,7 @@ public enum DataKind {
     /** The files of PVCs and database dumps, in the nested repository. */
     VOLUME_BACKUPS;
 
-    /** What refers to other data goes first, so that an interruption leaves nothing listed without its data. */
-    public static final List<DataKind> REMOVAL_ORDER = List.of(values());
-
-    /** What other data refers to arrives first, for the same reason. */
+    /** What other data refers to arrives first, so that an interruption leaves nothing listed without its data. */
     public static final List<DataKind> COPY_ORDER = Stream.of(values())
             .sorted(Comparator.comparingInt(DataKind::copyRank))
             .toList();

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes the verdict from the documents of one cluster, and adds what has become too old by its settings and the reader's clock. */
@@ -38,6 +37,9 @@ final class Assessment {
             FindingType.RECORDER_BEHIND, Set.of(FleetMessage.RECORDER_LAGS),
             FindingType.CERTIFICATE_ENDS, Set.of(FleetMessage.CERTIFICATE_EXPIRES, FleetMessage.CERTIFICATE_EXPIRED),
             FindingType.CERTIFICATE_ENDED, Set.of(FleetMessage.CERTIFICATE_EXPIRED));
+
+    private static final Set<String> RECORDER_ABSENT =
+            Set.of(FindingType.RECORDER_BEHIND.code(), FindingType.RECORDER_MISSING.code());
 
     private final ScheduleSettings schedule;
     private final Instant now;
@@ -93,21 +95,19 @@ final class Assessment {
                         known -> known.storedUpTo().isAfter(document.written().minus(RecorderState.MAX_DELAY)))
                 .filter(known -> !known.storedUpTo().isAfter(now.plus(MAX_CLOCK_SKEW)))
                 .isPresent();
-        var groups = new LinkedHashMap<List<Object>, List<ReportedVerdict.Finding>>();
-        document.verdict().get().findings().stream()
-                .filter(finding -> finding.health() != Health.OK && !isCovered(finding.code()))
-                .filter(finding -> !hasReturned
-                        || !Set.of(FindingType.RECORDER_BEHIND.code(), FindingType.RECORDER_MISSING.code())
-                                .contains(finding.code()))
-                .forEach(finding -> groups.computeIfAbsent(
-                                List.of(finding.health(), message(finding)), _ -> new ArrayList<>())
-                        .add(finding));
-        groups.values()
-                .forEach(group -> add(
-                        group.getFirst().health(),
-                        message(group.getFirst()),
-                        group.stream().map(ReportedVerdict.Finding::code).collect(Collectors.joining(", "))));
+        var codes = new LinkedHashMap<Group, List<String>>();
+        for (ReportedVerdict.Finding finding : document.verdict().get().findings()) {
+            boolean isOver = hasReturned && RECORDER_ABSENT.contains(finding.code());
+            if (finding.health() != Health.OK && !isOver && !isCovered(finding.code())) {
+                codes.computeIfAbsent(new Group(finding.health(), message(finding)), _ -> new ArrayList<>())
+                        .add(finding.code());
+            }
+        }
+        codes.forEach((group, list) -> add(group.health(), group.message(), String.join(", ", list)));
     }
+
+    /** Reported findings that share one sentence. */
+    private record Group(Health health, FleetMessage message) {}
 
     private boolean isCovered(String code) {
         return DERIVED.entrySet().stream()

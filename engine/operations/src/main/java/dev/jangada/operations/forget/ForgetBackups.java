@@ -49,10 +49,15 @@ public final class ForgetBackups {
      * @param allClusters whether backups of other clusters are removed too
      * @param force whether the last good backup may be removed, if it is named
      * @param scope which part of the repository is changed
-     * @param made the backups that were just made; they stay whatever their dates are
+     * @param staying backups that stay whatever the policy says, such as one that was just made
      */
     public record Request(
-            List<String> ids, RetentionPolicy policy, boolean allClusters, boolean force, Scope scope, Set<Id> made) {
+            List<String> ids,
+            RetentionPolicy policy,
+            boolean allClusters,
+            boolean force,
+            Scope scope,
+            Set<Id> staying) {
         /** Applies retention rules to the backups of the cluster. */
         public static Request byPolicy(RetentionPolicy policy) {
             return new Request(List.of(), policy, false, false, Scope.ALL, Set.of());
@@ -64,16 +69,16 @@ public final class ForgetBackups {
         }
 
         /** One of the two steps of a scheduled run. */
-        public static Request scheduled(RetentionPolicy policy, Scope scope, Set<Id> made) {
-            return new Request(List.of(), policy, false, false, scope, made);
+        public static Request scheduled(RetentionPolicy policy, Scope scope, Set<Id> staying) {
+            return new Request(List.of(), policy, false, false, scope, staying);
         }
 
         public Request withAllClusters(boolean all) {
-            return new Request(ids, policy, all, force, scope, made);
+            return new Request(ids, policy, all, force, scope, staying);
         }
 
         public Request withForce(boolean evenTheLast) {
-            return new Request(ids, policy, allClusters, evenTheLast, scope, made);
+            return new Request(ids, policy, allClusters, evenTheLast, scope, staying);
         }
     }
 
@@ -149,7 +154,7 @@ public final class ForgetBackups {
         }
         whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
         if (request.scope().includes(DataKind.BACKUPS)) {
-            backups = new BackupForgetter(repository).plan(policy, whose, now, request.made());
+            backups = new BackupForgetter(repository).plan(policy, whose, now, request.staying());
         }
         if (request.scope().includes(DataKind.VOLUME_BACKUPS)) {
             volumes = planVolumes(forgetter -> forgetter.plan(policy));
@@ -251,7 +256,8 @@ public final class ForgetBackups {
     }
 
     /**
-     * Removes what the plan lists, in the {@link DataKind#REMOVAL_ORDER}, if everything that it keeps still exists.
+     * Removes what the plan lists, if everything that it keeps still exists. What refers to other data goes first, so that an
+     * interruption leaves nothing listed without its data.
      *
      * @throws Problem if a repository is locked or has changed, or does not allow files to be deleted
      */
@@ -270,7 +276,7 @@ public final class ForgetBackups {
                 // The change log needs space to shrink, so its moments stay. The volume data that they do not need
                 // makes room.
                 var rest = new Request(
-                        List.of(), policy, request.allClusters(), false, Scope.ONLY_VOLUMES, request.made());
+                        List.of(), policy, request.allClusters(), false, Scope.ONLY_VOLUMES, request.staying());
                 plan(cluster, repository, rest).run().warnings().forEach(cluster.notices()::warn);
             }
             throw problem;

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -112,7 +113,7 @@ public final class CheckRepository {
      * @throws Problem if the repository cannot be reached
      */
     public Result run(PackSelection packs, CheckProgress progress) {
-        var recorder = new DamageRecorder(cluster, repository, true);
+        DamageRecorder recorder = recorder();
         CheckReport outer = recorder.checkOuter(packs, true, progress).report();
         DamageRecorder.Volumes volumes = recorder.checkVolumes(packs, true, Optional.empty(), progress);
         boolean isAnyAffected =
@@ -134,7 +135,7 @@ public final class CheckRepository {
      */
     public Scrub scrub() {
         Scrub outer = nextShare(SCRUB_FILE, repository.location(), (packs, isThorough) -> {
-            var recorder = new DamageRecorder(cluster, repository, true);
+            DamageRecorder recorder = recorder();
             DamageRecorder.Outer found = recorder.checkOuter(packs, isThorough, CheckProgress.NONE);
             return new Scrub(found.report().bytesRead(), found.damage().of(cluster.name()), recorder.finish());
         });
@@ -145,7 +146,7 @@ public final class CheckRepository {
         boolean isSuspect = !repository.damageLog().read(DamageLog.Scope.NESTED).isEmpty()
                 || !DamageRecorder.missing(catalog).isEmpty();
         return isSuspect
-                ? outer.and(volumes(PackSelection.none(), true, Optional.empty(), true, CheckProgress.NONE))
+                ? outer.and(volumes(recorder(), PackSelection.none(), true, Optional.empty(), CheckProgress.NONE))
                 : outer;
     }
 
@@ -159,18 +160,14 @@ public final class CheckRepository {
 
     /** Reads the next share of the volume data, and looks for missing volume backups. */
     public Scrub scrubVolumes() {
-        List<Backup> backups = new Backups(repository).list(cluster.name());
+        Optional<Backup> newest = new Backups(repository)
+                .list(cluster.name()).reversed().stream()
+                        .findFirst()
+                        .filter(_ -> repository.nested().isPresent());
         return nextShare(
                 VOLUME_SCRUB_FILE,
                 repository.nested().orElse(repository).location(),
-                (packs, isThorough) -> volumes(
-                        packs,
-                        isThorough,
-                        backups.reversed().stream()
-                                .findFirst()
-                                .filter(_ -> repository.nested().isPresent()),
-                        true,
-                        CheckProgress.NONE));
+                (packs, isThorough) -> volumes(recorder(), packs, isThorough, newest, CheckProgress.NONE));
     }
 
     private Scrub nextShare(String file, String location, BiFunction<PackSelection, Boolean, Scrub> check) {
@@ -213,12 +210,20 @@ public final class CheckRepository {
     public Scrub verifyVolumes(Backup backup, VolumeNeeds needs, boolean storesResult, CheckProgress progress) {
         PackSelection packs =
                 repository.nested().map(volumes -> packs(volumes, needs)).orElseGet(PackSelection::none);
-        return volumes(packs, true, Optional.of(backup), storesResult, progress);
+        return volumes(
+                new DamageRecorder(cluster, repository, storesResult), packs, true, Optional.of(backup), progress);
+    }
+
+    private DamageRecorder recorder() {
+        return new DamageRecorder(cluster, repository, /* stores= */ true);
     }
 
     private Scrub volumes(
-            PackSelection packs, boolean isThorough, Optional<Backup> read, boolean stores, CheckProgress progress) {
-        var recorder = new DamageRecorder(cluster, repository, stores);
+            DamageRecorder recorder,
+            PackSelection packs,
+            boolean isThorough,
+            Optional<Backup> read,
+            CheckProgress progress) {
         DamageRecorder.Volumes found = recorder.checkVolumes(packs, isThorough, read, progress);
         return new Scrub(
                 found.report().map(CheckReport::bytesRead).orElse(0L),
@@ -253,29 +258,27 @@ public final class CheckRepository {
      * @return warnings
      */
     public List<Problem> reassess() {
-        return reassess(false, false);
+        return reassess(Set.of());
     }
 
     /**
      * As {@link #reassess()}, after a step that has come across damage which it cannot locate.
      *
-     * @param isOuterSuspect whether the outer repository is checked in any case
-     * @param areVolumesSuspect whether the volume repository is
+     * @param suspects the repositories that are checked in any case
      */
-    public List<Problem> reassess(boolean isOuterSuspect, boolean areVolumesSuspect) {
-        var recorder = new DamageRecorder(cluster, repository, true);
+    public List<Problem> reassess(Set<DamageLog.Scope> suspects) {
+        DamageRecorder recorder = recorder();
         try {
             for (DamageLog.State known : repository.damageLog().read()) {
+                boolean isSuspect = suspects.contains(known.scope()) || !known.isEmpty();
                 switch (known.scope()) {
                     case OUTER -> {
-                        if (isOuterSuspect
-                                || !known.isEmpty()
-                                || !repository.suspectPacks().isEmpty()) {
+                        if (isSuspect || !repository.suspectPacks().isEmpty()) {
                             recorder.checkOuter(PackSelection.none(), true, CheckProgress.NONE);
                         }
                     }
                     case NESTED -> {
-                        if (areVolumesSuspect || !known.isEmpty() || repository.hasSuspectNestedPacks()) {
+                        if (isSuspect || repository.hasSuspectNestedPacks()) {
                             recorder.checkVolumes(PackSelection.none(), true, Optional.empty(), CheckProgress.NONE);
                         }
                     }

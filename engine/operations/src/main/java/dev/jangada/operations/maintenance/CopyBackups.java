@@ -12,12 +12,14 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.copy.CopiedSnapshot;
+import dev.jangada.repository.documents.DamageLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -164,8 +166,10 @@ public final class CopyBackups {
             DataKind.COPY_ORDER.forEach(transfer::copy);
             var warnings = new ArrayList<>(transfer.warnings());
             if (!transfer.isComplete()) {
-                warnings.addAll(new CheckRepository(cluster, source)
-                        .reassess(true, !catalog.runs(whose).isEmpty()));
+                Set<DamageLog.Scope> suspects = catalog.runs(whose).isEmpty()
+                        ? Set.of(DamageLog.Scope.OUTER)
+                        : Set.of(DamageLog.Scope.values());
+                warnings.addAll(new CheckRepository(cluster, source).reassess(suspects));
             }
             warnings.addAll(new CheckRepository(cluster, opened).reassess());
             warnings.addAll(record.ended(transfer.result(List.of())));

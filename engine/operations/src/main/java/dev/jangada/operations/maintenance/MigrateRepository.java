@@ -5,9 +5,11 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Gives the volume data a key of its own, which Jobs need. An interrupted migration continues when it is run again. The caller closes the repository. */
 public final class MigrateRepository {
@@ -52,7 +54,7 @@ public final class MigrateRepository {
             migration.move(listener);
         } catch (Problem problem) {
             if (problem.exitCode() == ExitCode.CORRUPT) {
-                check.reassess(false, true).forEach(cluster.notices()::warn);
+                check.reassess(Set.of(DamageLog.Scope.NESTED)).forEach(cluster.notices()::warn);
             }
             throw problem;
         }

@@ -11,6 +11,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
@@ -18,6 +19,7 @@ import dev.jangada.repository.versions.OldVersionSpace;
 import dev.jangada.repository.versions.VersionedBucket;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,12 +121,12 @@ public final class PruneRepository {
         deleteFoldedChanges();
         replaceDamagedAuditRecords();
         try {
-            return prune(repository, options, listener);
+            return prune(repository, DamageLog.Scope.OUTER, options, listener);
         } catch (Problem problem) {
             if (problem.exitCode() != ExitCode.CORRUPT || !replaceDamagedAuditRecords()) {
                 throw problem;
             }
-            return prune(repository, options, listener);
+            return prune(repository, DamageLog.Scope.OUTER, options, listener);
         }
     }
 
@@ -132,32 +134,26 @@ public final class PruneRepository {
     public Optional<PruneResult> volumes(PruneOptions options, Listener listener) {
         return repository.nested().flatMap(volumes -> {
             listener.volumes(volumes.location());
-            return listener.isDryRun() ? volumes.prune(options, listener::confirm) : prune(volumes, options, listener);
+            return listener.isDryRun()
+                    ? volumes.prune(options, listener::confirm)
+                    : prune(volumes, DamageLog.Scope.NESTED, options, listener);
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // There is one object for each of the two repositories.
-    private Optional<PruneResult> prune(Repository part, PruneOptions options, Listener listener) {
+    private Optional<PruneResult> prune(
+            Repository part, DamageLog.Scope scope, PruneOptions options, Listener listener) {
         var check = new CheckRepository(cluster, repository);
         Optional<PruneResult> result;
         try {
             result = part.prune(options, listener::confirm);
         } catch (Problem problem) {
             if (problem.exitCode() == ExitCode.CORRUPT) {
-                check.reassess(part == repository, part != repository).forEach(cluster.notices()::warn);
+                check.reassess(Set.of(scope)).forEach(cluster.notices()::warn);
             }
             throw problem;
         }
         if (keepsVersions()) {
-            // The plan has found all that snapshots need. But without snapshots or config, the old versions are the
-            // backups.
-            boolean mayDelete = !repository.oldVersions().hideRepository();
-            OldVersionSpace own = part.bucket().orElseThrow().expire(mayDelete);
-            OldVersionSpace space = (part == repository
-                            ? Optional.<VersionedBucket>empty()
-                            : repository.formerNestedBucket())
-                    .map(former -> own.and(former.expire(mayDelete)))
-                    .orElse(own);
+            OldVersionSpace space = expireOldVersions(part, scope);
             result = result.map(done -> done.inBucket(space));
             result.ifPresent(listener::pruned);
             listener.oldVersions(space);
@@ -166,6 +162,20 @@ public final class PruneRepository {
         }
         check.reassess().forEach(cluster.notices()::warn);
         return result;
+    }
+
+    private OldVersionSpace expireOldVersions(Repository part, DamageLog.Scope scope) {
+        // The plan has found all that snapshots need. But if the config or all snapshots were deleted,
+        // the old versions are the only backups.
+        boolean mayDelete = !repository.oldVersions().hideRepository();
+        OldVersionSpace own = part.bucket().orElseThrow().expire(mayDelete);
+        if (scope == DamageLog.Scope.OUTER) {
+            return own;
+        }
+        return repository
+                .formerNestedBucket()
+                .map(former -> own.and(former.expire(mayDelete)))
+                .orElse(own);
     }
 
     /** A failure, such as a full disk, must not keep the prune from running. */

@@ -8,6 +8,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.settings.CopySettings;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Rebuilds the indexes of the outer repository and of the one for volumes, and heals damaged data from the copies. The caller closes the repository. */
@@ -65,7 +67,8 @@ public final class RepairRepository {
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
             var result = new Result(indexes, List.of(), Optional.empty());
-            check.reassess(!result.isWhole(), !result.isWhole()).forEach(cluster.notices()::warn);
+            check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
+                    .forEach(cluster.notices()::warn);
             return result;
         }
         var healed = new ArrayList<Healed>();

@@ -191,8 +191,8 @@ public final class RescueRepository {
             RescuedRepositories rescued, List<RepositoryCatalog> catalogs, Repository target, Listener listener) {
         var copies = new ArrayList<CopyBackups.Result>();
         catalogs.forEach(catalog -> copies.add(transfer(catalog, DataKind.COPY_ORDER, target, listener)));
-        // Those that the migration has copied are recognized. The others belong to backups that were forgotten before
-        // it.
+        // The former volume repository has the data of backups that were forgotten before the migration.
+        // What the migration has copied is recognized, and not stored twice.
         rescued.parts().stream()
                 .flatMap(part -> part.beforeMigration().stream())
                 .forEach(older -> copies.add(

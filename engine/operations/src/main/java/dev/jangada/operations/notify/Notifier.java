@@ -126,17 +126,12 @@ public final class Notifier implements AutoCloseable {
 
     /** Reports an earlier scheduled run that could not report itself. Call it before {@link #runEnded}, which can resolve the problem. */
     public void runKilled(LocalizedMessage what) {
-        report(Topic.SCHEDULED_RUN, Optional.empty(), Check.failed("run", what.code(), what.in(locale)));
+        report(Topic.SCHEDULED_RUN, Check.failed(StatusChecks.RUN, what.code(), what.in(locale)));
     }
 
     /** Reports the result of the backup of a scheduled run. */
     public void runEnded(RunStatus run) {
-        String subject = "run";
-        Check check = run.firstFailure()
-                .map(step -> Check.failed(
-                        subject, step.step().word() + "-" + step.outcome().word(), explain(run, step)))
-                .orElseGet(() -> Check.passed(subject));
-        report(Topic.SCHEDULED_RUN, Optional.empty(), check);
+        reportRun(Topic.SCHEDULED_RUN, run, run.firstFailure());
     }
 
     /**
@@ -161,7 +156,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Resolves the failure of a schedule that the user has removed. */
     public void scheduleRemoved() {
-        report(Topic.SCHEDULED_RUN, Optional.empty(), Check.passed("run"));
+        report(Topic.SCHEDULED_RUN, Check.passed(StatusChecks.RUN));
     }
 
     /** A problem in the language of the messages. */
@@ -171,7 +166,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Reports earlier scheduled volume backups that could not report themselves. */
     public void volumeRunKilled(LocalizedMessage what) {
-        report(Topic.VOLUMES, Optional.empty(), Check.failed("run", what.code(), what.in(locale)));
+        report(Topic.VOLUMES, Check.failed(StatusChecks.RUN, what.code(), what.in(locale)));
     }
 
     /**
@@ -179,15 +174,21 @@ public final class Notifier implements AutoCloseable {
      */
     public void volumeRunEnded(RunStatus run) {
 
-        String subject = "run";
-        Check check = run.steps().stream()
+        Optional<StepResult> failure = run.steps().stream()
                 .filter(step -> step.outcome() == StepResult.Outcome.FAILED
                         || (step.step() != Step.CREATE && step.outcome() == StepResult.Outcome.INCOMPLETE))
-                .findFirst()
-                .map(step -> Check.failed(
-                        subject, step.step().word() + "-" + step.outcome().word(), explain(run, step)))
-                .orElseGet(() -> Check.passed(subject));
-        report(Topic.VOLUMES, Optional.empty(), check);
+                .findFirst();
+        reportRun(Topic.VOLUMES, run, failure);
+    }
+
+    private void reportRun(Topic topic, RunStatus run, Optional<StepResult> failure) {
+        report(
+                topic,
+                failure.map(step -> Check.failed(
+                                StatusChecks.RUN,
+                                step.step().word() + "-" + step.outcome().word(),
+                                explain(run, step)))
+                        .orElseGet(() -> Check.passed(StatusChecks.RUN)));
     }
 
     private String explain(RunStatus run, StepResult step) {
@@ -208,21 +209,16 @@ public final class Notifier implements AutoCloseable {
     /** Reports that the recorder has stored all changes. Call this or {@link #recorderBehind} regularly: they also ping its monitor. */
     public void recorderUpToDate() {
         if (isRecorderReportDue(false)) {
-            report(
-                    Topic.RECORDER,
-                    targets.recorderPing(),
-                    Check.passed(StatusChecks.RECORDER),
-                    Check.passed(StatusChecks.STORED_CHANGES));
+            pingRecorder(Optional.empty());
+            report(Topic.RECORDER, Check.passed(StatusChecks.RECORDER), Check.passed(StatusChecks.STORED_CHANGES));
         }
     }
 
     /** Reports that the recorder is behind, and why. */
     public void recorderBehind(LocalizedMessage why) {
         if (isRecorderReportDue(true)) {
-            report(
-                    Topic.RECORDER,
-                    targets.recorderPing(),
-                    Check.failed(StatusChecks.RECORDER, StatusChecks.RECORDER_BEHIND, why.in(locale)));
+            pingRecorder(Optional.of(why.in(locale)));
+            report(Topic.RECORDER, Check.failed(StatusChecks.RECORDER, StatusChecks.RECORDER_BEHIND, why.in(locale)));
         }
     }
 
@@ -318,20 +314,19 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** Reports some checks, and pings a monitor with the result of the first. */
-    private void report(Topic topic, Optional<Target> monitor, Check... checks) {
-        ping(monitor, topic, checks[0].finding().map(Check.Finding::text));
+    private void report(Topic topic, Check... checks) {
         Outbox messages = outbox;
         if (messages != null) {
             queue(() -> messages.report(topic, List.of(checks)));
         }
     }
 
-    private void ping(Optional<Target> monitor, Topic topic, Optional<String> problem) {
-        monitor.ifPresent(target -> {
+    private void pingRecorder(Optional<String> problem) {
+        targets.recorderPing().ifPresent(target -> {
             pings.put(
                     target.name(),
-                    Notification.of(name, topic, problem.isPresent(), clock.instant(), locale, problem.orElse("")));
+                    Notification.of(
+                            name, Topic.RECORDER, problem.isPresent(), clock.instant(), locale, problem.orElse("")));
             wake(target);
         });
     }

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * unreachable repository or host resolves nothing.
  */
 record StatusChecks(ClusterStatus status, Locale locale) {
+    /** The subject for the result of a scheduled run. */
+    static final String RUN = "run";
+
     /** The subject for what the repository shows of the recorder. */
     static final String STORED_CHANGES = "stored-changes";
 
@@ -79,9 +82,8 @@ record StatusChecks(ClusterStatus status, Locale locale) {
         if (!isAbout(finding.type(), Topic.DRILLS)) {
             return true;
         }
-        // A user who runs drills by hand has already seen these. An older failure is noted for as long as its backup
-        // exists,
-        // which is too long for weekly reminders.
+        // A user who runs drills by hand has already seen these. An older failure stays in the status
+        // for as long as its backup exists, which is too long for weekly reminders.
         return status.backups()
                 .map(BackupStatus::drills)
                 .filter(drills -> drills.maxAge().isPresent()
@@ -161,7 +163,7 @@ record StatusChecks(ClusterStatus status, Locale locale) {
         if (topic == Topic.RECORDER && subject.equals(RECORDER)) {
             return isOff(Layer.CONTINUOUS_BACKUP);
         }
-        if (topic == Topic.VOLUMES && subject.equals("run")) {
+        if (topic == Topic.VOLUMES && subject.equals(RUN)) {
             return isOff(Layer.VOLUMES);
         }
         List<FindingType> types = Stream.of(FindingType.values())

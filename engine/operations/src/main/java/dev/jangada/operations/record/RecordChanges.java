@@ -12,6 +12,7 @@ import dev.jangada.backup.schedule.RunLock;
 import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.EtcdHosts;
@@ -52,20 +53,17 @@ public final class RecordChanges {
      */
     public static RecordChanges plan(Cluster cluster) {
         Optional<EtcdAccess> endpoints = cluster.etcd().find();
-        boolean hasEtcd = endpoints.isPresent()
-                || cluster.hosts()
-                        .find()
-                        .filter(_ -> cluster.settings()
-                                .cluster()
-                                .etcd()
-                                .snapshotCommand()
-                                .isEmpty())
-                        .filter(hosts -> !hosts.with(HostRole.ETCD).isEmpty())
-                        .isPresent();
-        if (!hasEtcd) {
+        if (endpoints.isEmpty() && !hasEtcdOnHosts(cluster)) {
             throw withoutEtcd();
         }
         return new RecordChanges(cluster, cluster.backups().requireClusterName(), endpoints);
+    }
+
+    private static boolean hasEtcdOnHosts(Cluster cluster) {
+        Optional<ClusterHosts> hosts = cluster.hosts().find();
+        return hosts.isPresent()
+                && cluster.settings().cluster().etcd().snapshotCommand().isEmpty()
+                && !hosts.get().with(HostRole.ETCD).isEmpty();
     }
 
     private static Problem withoutEtcd() {

@@ -200,18 +200,25 @@ final class NightlyCopy implements AutoCloseable {
         try {
             return copy();
         } catch (Problem full) {
-            if (!BackendErrors.isDiskFull(full)
-                    || opened == null
-                    || isAppendOnly()
-                    || cluster.settings().schedule().prune().every().isEmpty()
-                    || new PruneRepository(ofCopy, opened)
-                                    .run(PruneOptions.UNUSED_PACKS_ONLY, plan -> !plan.isEmpty())
-                                    .freedBytes()
-                            == 0) {
+            if (!BackendErrors.isDiskFull(full) || !freeUnusedPacks()) {
                 throw full;
             }
             return copy();
         }
+    }
+
+    /** Returns whether that was allowed, and has made room. */
+    private boolean freeUnusedPacks() {
+        Repository open = opened;
+        if (open == null
+                || isAppendOnly()
+                || cluster.settings().schedule().prune().every().isEmpty()) {
+            return false;
+        }
+        return new PruneRepository(ofCopy, open)
+                        .run(PruneOptions.UNUSED_PACKS_ONLY, plan -> !plan.isEmpty())
+                        .freedBytes()
+                != 0;
     }
 
     private Done copy() {

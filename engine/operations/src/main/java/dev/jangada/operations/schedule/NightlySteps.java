@@ -31,6 +31,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PruneResult;
@@ -248,7 +249,9 @@ final class NightlySteps implements AutoCloseable {
         } catch (Problem problem) {
             // A damaged index ends a verification before it has a result to record.
             if (problem.exitCode() == ExitCode.CORRUPT) {
-                new CheckRepository(cluster, repository()).reassess(true, false).forEach(cluster.notices()::warn);
+                new CheckRepository(cluster, repository())
+                        .reassess(Set.of(DamageLog.Scope.OUTER))
+                        .forEach(cluster.notices()::warn);
             }
             throw problem;
         }

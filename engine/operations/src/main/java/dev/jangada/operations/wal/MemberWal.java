@@ -52,9 +52,8 @@ public record MemberWal(HostFinder hosts, Path workFolder) implements Unrecorded
         try {
             return hosts.find().flatMap(all -> {
                 try (EtcdHosts connected = EtcdHosts.connect(hosts, all)) {
-                    return Optional.of(connected.members())
-                            .filter(members -> !members.isEmpty())
-                            .map(members -> best(repository, base.backup(), members));
+                    List<Member> members = connected.members();
+                    return members.isEmpty() ? Optional.empty() : Optional.of(best(repository, base.backup(), members));
                 }
             });
         } catch (Problem problem) {
@@ -115,14 +114,16 @@ public record MemberWal(HostFinder hosts, Path workFolder) implements Unrecorded
     private Asked ask(Member member) {
         try (EtcdClient client = EtcdClient.open(EtcdThroughHosts.access(List.of(member)))) {
             Endpoint endpoint = client.access().endpoints().getFirst();
-            Optional<Instant> upToDate = Optional.of(Instant.now())
-                    .filter(_ -> client.health(endpoint).problem().isEmpty());
-            // A member accepts no writes while it computes the hash.
-            Optional<HashKv> hash = Optional.of(endpoint)
-                    .filter(_ -> hosts.user().settings().get().cluster().etcd().compareHashes())
-                    .map(asked -> client.hashKv(asked, 0))
-                    .map(said -> new HashKv(said.hash(), said.revision(), said.compactRevision()));
-            return new Asked(member, upToDate, hash);
+            Instant askedAt = Instant.now();
+            Optional<Instant> upToDate =
+                    client.health(endpoint).problem().isEmpty() ? Optional.of(askedAt) : Optional.empty();
+            // The settings can forbid the hash, because a member accepts no writes while it computes it.
+            if (!hosts.user().settings().get().cluster().etcd().compareHashes()) {
+                return new Asked(member, upToDate, Optional.empty());
+            }
+            var said = client.hashKv(endpoint, 0);
+            return new Asked(
+                    member, upToDate, Optional.of(new HashKv(said.hash(), said.revision(), said.compactRevision())));
         } catch (Problem noResponse) {
             return new Asked(member, Optional.empty(), Optional.empty());
         }
