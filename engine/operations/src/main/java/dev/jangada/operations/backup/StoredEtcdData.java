@@ -19,6 +19,7 @@ import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.documents.DamageReason;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -96,8 +97,9 @@ public final class StoredEtcdData implements AutoCloseable {
     /** The highest revision that clients are known to have seen, also in other timelines. */
     public long newestRevision() {
         long backedUp = backups.list(Optional.of(backup.cluster())).reversed().stream()
+                .filter(Backup::withEtcd)
+                .flatMap(one -> snapshotIfIntact(one).stream())
                 .findFirst()
-                .flatMap(last -> backups.manifest(last).etcd())
                 .map(EtcdSnapshotInfo::revision)
                 .orElse(0L);
         return LongStream.of(
@@ -107,6 +109,16 @@ public final class StoredEtcdData implements AutoCloseable {
                         recordedEnds().stream().mapToLong(Point::revision).max().orElse(0))
                 .max()
                 .orElseThrow();
+    }
+
+    /** Damage to the newest backup is a common reason to restore an older one, so it must not prevent that. */
+    private Optional<EtcdSnapshotInfo> snapshotIfIntact(Backup other) {
+        try {
+            return backups.manifest(other).etcd();
+        } catch (Problem problem) {
+            var _ = DamageReason.ofOrThrow(problem);
+            return Optional.empty();
+        }
     }
 
     /** Until when the change log goes on after this data; empty if it does not. */

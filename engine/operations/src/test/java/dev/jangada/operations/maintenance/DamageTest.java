@@ -3,6 +3,7 @@ package dev.jangada.operations.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeWriter;
@@ -15,8 +16,10 @@ import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.kube.model.Json;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.FakeUser;
+import dev.jangada.operations.backup.StoredEtcdData;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.StoredNights;
@@ -33,6 +36,7 @@ import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.write.SnapshotWriter;
@@ -158,6 +162,50 @@ class DamageTest {
         bytes[20] ^= 1;
         Files.delete(file);
         Files.write(file, bytes);
+    }
+
+    @Test
+    void aDamagedNewerBackupDoesNotKeepAnIntactOneFromBeingRestored() throws IOException {
+        Backup intact = stored.backUp(0);
+        var _ = stored.backUp(1);
+        flip(pack(stored.backUp(2)));
+
+        assertThat(newestRevision(intact)).isEqualTo(2);
+    }
+
+    @Test
+    void aNewerBackupWithoutEtcdDoesNotHideTheRevisionThatClientsHaveSeen() {
+        Backup oldest = stored.backUp(0);
+        var _ = stored.backUp(4);
+        try (SnapshotWriter snapshot = stored.repository().write(Optional.empty())) {
+            Instant time = StoredNights.night(5);
+            ObjectNode manifest = Json.object().put("formatVersion", 1).put("cluster", StoredNights.CLUSTER);
+            manifest.put("startedAt", time.toString())
+                    .put("asOf", time.toString())
+                    .putArray("kinds");
+            snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
+            snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
+            var _ = snapshot.finish(tree -> new Snapshot(
+                    time,
+                    tree,
+                    Optional.empty(),
+                    List.of("/objects"),
+                    StoredNights.CLUSTER,
+                    "",
+                    List.of(Backup.TAG, Backup.COMPLETE),
+                    ""));
+        }
+
+        assertThat(newestRevision(oldest)).isEqualTo(5);
+    }
+
+    private long newestRevision(Backup restored) {
+        return opened(repository -> {
+            var name = new SourceName.StoredBackup(restored.id().toString());
+            try (StoredEtcdData data = StoredEtcdData.find(stored.cluster(), new Backups(repository), name)) {
+                return data.newestRevision();
+            }
+        });
     }
 
     @Test
