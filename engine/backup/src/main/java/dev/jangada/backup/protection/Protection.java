@@ -281,7 +281,7 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 case OBJECTS -> run.apply("setup");
                 case ETCD, HOST_FILES -> setup.apply("hosts");
                 case NOTIFICATIONS -> setup.apply("notify");
-                case VOLUMES -> setup.apply("volumes: true");
+                case VOLUMES -> LocalizedMessage.of(ProtectionMessage.SET_VOLUMES_OR_RUN, run.apply("setup"));
                 case CONTINUOUS_BACKUP -> run.apply("schedule install --continuous");
                 case SCHEDULE -> run.apply("schedule install");
                 case VERIFICATION -> LocalizedMessage.of(ProtectionMessage.SET, "schedule.verify");

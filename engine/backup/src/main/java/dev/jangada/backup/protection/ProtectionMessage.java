@@ -61,5 +61,6 @@ enum ProtectionMessage implements Message {
     LAG_OF_CHANGES,
     LAGS,
     NOTHING_COPIED,
-    NOT_ON_PLATFORM
+    NOT_ON_PLATFORM,
+    SET_VOLUMES_OR_RUN
 }
