@@ -95,13 +95,10 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
      * @param name the name of the cluster's backups
      */
     public static void refresh(Cluster cluster, Repository repository, String name) {
-        if (cluster.settings().schedule().copyOnly()) {
-            // These settings do not say what the cluster's protection is.
-            return;
-        }
+
         var publisher = new StatusPublisher(cluster, name, repository, cluster.clock());
         try {
-            if (publisher.own().isPresent()) {
+            if (publisher.mayPublish() && publisher.own().isPresent()) {
                 publisher.refresh();
             }
         } catch (Problem problem) {
@@ -136,7 +133,15 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
                 draft.document(name, clock.instant(), cluster.tool()).json());
     }
 
+    /** The settings of a machine that only updates copies do not say what the cluster's protection is. */
+    private boolean mayPublish() {
+        return !cluster.settings().schedule().copyOnly();
+    }
+
     private void update(Consumer<DocumentDraft> change) {
+        if (!mayPublish()) {
+            return;
+        }
         try {
             DocumentDraft draft = draft();
             change.accept(draft);

@@ -123,9 +123,7 @@ final class RunReport implements AutoCloseable {
         } else if (part == Part.DRILL) {
             writeDrillMetrics();
         }
-        // The document belongs to the machine that creates the backups.
         Objects.requireNonNull(opened.get())
-                .filter(_ -> !cluster.settings().schedule().copyOnly())
                 .ifPresent(open -> publish(new StatusPublisher(cluster, name, open, cluster.clock()), part, seen));
     }
 

@@ -301,6 +301,34 @@ class OneVerdictTest {
     }
 
     @Test
+    void aMachineThatOnlyUpdatesCopiesDoesNotReportItsSettingsAsThoseOfTheCluster() throws IOException {
+        configure("volumes: true\n");
+        var _ = nights.backUpWith(0, "data");
+        publisher().runEnded(run(), status());
+        Cluster puller = nights.withSettings("schedule: {copyOnly: true}\ncopies: [{name: usb, url: usb}]\n");
+
+        // As after a drill on that machine.
+        new StatusPublisher(puller, NAME, nights.repository(), clock()).refresh();
+
+        assertThat(row().protection().row(Layer.VOLUMES).state()).isEqualTo(State.ON);
+    }
+
+    @Test
+    void theAdviceForVolumesAlsoWorksWithoutHosts() throws IOException {
+        var _ = nights.backUp(0);
+        assertThat(status().protection()
+                        .row(Layer.VOLUMES)
+                        .next(words -> String.join(" ", words))
+                        .orElseThrow()
+                        .toString())
+                .contains("volumes.transport: jobs");
+
+        configure("volumes: {transport: jobs}\n");
+
+        assertThat(status().protection().row(Layer.VOLUMES).state()).isNotEqualTo(State.OFF);
+    }
+
+    @Test
     void anIncompleteCheckOfTheVolumeDataIsNotified() {
         var damaged = new StepResult(
                 Step.VERIFY,
