@@ -57,38 +57,6 @@ public record StatusRequest(
         Optional<RecoveryLookup> recoveries,
         Setup setup) {
 
-    /** A request that says nothing about the protection. */
-    public StatusRequest(
-            String cluster,
-            Optional<Supplier<Api>> api,
-            Optional<EtcdAccess> etcd,
-            Optional<BackupsReader> backups,
-            Optional<RunStatusFile> runs,
-            Duration maxAge,
-            Optional<Duration> verifiedMaxAge,
-            Optional<HostsOpener> hosts,
-            Duration limit,
-            Supplier<Duration> asked,
-            NextCommand next,
-            Supplier<List<InterruptedRestore>> restores,
-            Optional<RecoveryLookup> recoveries) {
-        this(
-                cluster,
-                api,
-                etcd,
-                backups,
-                runs,
-                maxAge,
-                verifiedMaxAge,
-                hosts,
-                limit,
-                asked,
-                next,
-                restores,
-                recoveries,
-                Setup.NONE);
-    }
-
     /** The time limit of {@code jangada status}. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(8);
 

@@ -46,7 +46,8 @@ class ClusterStatusTest {
                 () -> Duration.ZERO,
                 words -> String.join(" ", words),
                 List::of,
-                Optional.empty());
+                Optional.empty(),
+                Setup.NONE);
     }
 
     private static StatusRequest.Api connect(ControlPlane cluster) {
@@ -150,7 +151,8 @@ class ClusterStatusTest {
                 () -> Duration.ZERO,
                 words -> String.join(" ", words),
                 List::of,
-                Optional.empty());
+                Optional.empty(),
+                Setup.NONE);
         ClusterStatus status = ClusterStatus.of(asked, Clock.systemUTC(), part -> {
             if (part.api().isPresent()) {
                 assertThat(others.getCount()).as("etcd and backups came before").isZero();

@@ -95,7 +95,8 @@ class MissingObjectsTest {
                         () -> Duration.ZERO,
                         words -> String.join(" ", words),
                         List::of,
-                        Optional.empty()),
+                        Optional.empty(),
+                        Setup.NONE),
                 Clock.systemUTC());
     }
 

@@ -65,7 +65,8 @@ class StatusEvaluatorTest {
                         () -> Duration.ZERO,
                         words -> String.join(" ", words) + " -r here",
                         List::of,
-                        Optional.empty()),
+                        Optional.empty(),
+                        Setup.NONE),
                 NOW);
     }
 
@@ -337,7 +338,8 @@ class StatusEvaluatorTest {
                         () -> Duration.ZERO,
                         words -> String.join(" ", words),
                         List::of,
-                        Optional.empty())));
+                        Optional.empty(),
+                        Setup.NONE)));
         return findings;
     }
 
