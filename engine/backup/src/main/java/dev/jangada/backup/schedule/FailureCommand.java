@@ -25,7 +25,8 @@ public record FailureCommand(List<String> words, Duration timeout) {
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
     /** Variables with credentials of the repository, its store or etcd, which the program does not inherit. */
-    private static final Pattern SECRET = Pattern.compile("AWS_.*|(?:JANGADA|RESTIC|ETCDCTL)_PASSWORD|ETCDCTL_USER");
+    private static final Pattern SECRET =
+            Pattern.compile("(?:AWS|RCLONE|RESTIC_REST)_.*|(?:JANGADA|RESTIC|ETCDCTL)_PASSWORD|ETCDCTL_USER");
 
     private static final Duration LAST_BREATH = Duration.ofSeconds(5);
 

@@ -56,6 +56,8 @@ class FailureCommandTest {
                 "PATH", "/bin",
                 "JANGADA_PASSWORD_FILE", "/etc/p",
                 "SMTP_HOST", "mail"));
+        environment.putAll(
+                Map.of("RESTIC_REST_USERNAME", "g", "RESTIC_REST_PASSWORD", "h", "RCLONE_CONFIG_CLOUD_KEY", "i"));
         FailureCommand.removeSecrets(environment);
         assertThat(environment).containsOnlyKeys("PATH", "JANGADA_PASSWORD_FILE", "SMTP_HOST");
     }
