@@ -35,6 +35,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.read.SnapshotTree;
@@ -241,6 +242,21 @@ public final class Backups {
                 backup.sourceName(),
                 bytes(tree, backup, BackupLayout.MANIFEST),
                 bytes(tree, backup, BackupLayout.KINDS));
+    }
+
+    /**
+     * The manifest of a backup that is only consulted, so that its damage does not keep another backup from being made or used.
+     *
+     * @return empty if it is damaged, which a verification reports
+     * @throws Problem if the repository cannot be reached
+     */
+    public Optional<BackupManifest> manifestIfIntact(Backup backup) {
+        try {
+            return Optional.of(manifest(backup));
+        } catch (Problem problem) {
+            var _ = DamageReason.ofOrThrow(problem);
+            return Optional.empty();
+        }
     }
 
     private static byte[] bytes(SnapshotTree tree, Backup backup, String file) {

@@ -2,9 +2,9 @@ package dev.jangada.backup.changes;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
-import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,11 +34,9 @@ public final class RecorderHold {
     }
 
     private static long bytes(ChangeLog log, Backup backup) {
-        try {
-            return new Backups(log.repository()).manifest(backup).bytes();
-        } catch (Problem problem) {
-            Damage.require(problem);
-            return 0;
-        }
+        return new Backups(log.repository())
+                .manifestIfIntact(backup)
+                .map(BackupManifest::bytes)
+                .orElse(0L);
     }
 }

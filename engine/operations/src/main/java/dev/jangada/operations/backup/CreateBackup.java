@@ -376,8 +376,8 @@ public final class CreateBackup implements AutoCloseable {
         var backups = new Backups(repository.get());
         return backups.list(Optional.of(name)).reversed().stream()
                 .filter(backup -> backup.complete() && backup.holds() != Backup.Holds.PART)
+                .flatMap(backup -> backups.manifestIfIntact(backup).stream())
                 .limit(1)
-                .map(backups::manifest)
                 .anyMatch(manifest -> access.lacksPartOf(
                         manifest.selection(),
                         manifest.kinds().stream()

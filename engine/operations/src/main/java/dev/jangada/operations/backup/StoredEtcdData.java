@@ -7,6 +7,7 @@ import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.export.Export;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.moment.IntactBase;
@@ -19,7 +20,6 @@ import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.documents.DamageReason;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -98,7 +98,7 @@ public final class StoredEtcdData implements AutoCloseable {
     public long newestRevision() {
         long backedUp = backups.list(Optional.of(backup.cluster())).reversed().stream()
                 .filter(Backup::withEtcd)
-                .flatMap(one -> snapshotIfIntact(one).stream())
+                .flatMap(one -> backups.manifestIfIntact(one).flatMap(BackupManifest::etcd).stream())
                 .findFirst()
                 .map(EtcdSnapshotInfo::revision)
                 .orElse(0L);
@@ -109,16 +109,6 @@ public final class StoredEtcdData implements AutoCloseable {
                         recordedEnds().stream().mapToLong(Point::revision).max().orElse(0))
                 .max()
                 .orElseThrow();
-    }
-
-    /** Damage to the newest backup is a common reason to restore an older one, so it must not prevent that. */
-    private Optional<EtcdSnapshotInfo> snapshotIfIntact(Backup other) {
-        try {
-            return backups.manifest(other).etcd();
-        } catch (Problem problem) {
-            var _ = DamageReason.ofOrThrow(problem);
-            return Optional.empty();
-        }
     }
 
     /** Until when the change log goes on after this data; empty if it does not. */

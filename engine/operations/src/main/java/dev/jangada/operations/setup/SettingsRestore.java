@@ -3,6 +3,7 @@ package dev.jangada.operations.setup;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.Renaming;
@@ -24,6 +25,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.SettingsAdditions;
 import dev.jangada.settings.SettingsEditor;
@@ -78,17 +80,44 @@ public final class SettingsRestore implements AutoCloseable {
         this.image = request.image();
         var backups = new Backups(repository);
         Backup newest = backups.find(Backups.LATEST, Optional.of(cluster), shell.notices()::warn);
-        this.latest = backups.clusterChange(newest)
+        Backup wanted = backups.clusterChange(newest)
                 .map(change -> change.lastBefore().getLast())
                 .orElse(newest);
-        this.source = latest.equals(newest) ? "backup:" + Backups.LATEST : latest.sourceName();
-        this.saved = backups.list(Optional.of(cluster)).reversed().stream()
-                .filter(backup -> !backup.time().isAfter(latest.time()))
+        List<Backup> earlier = backups.list(Optional.of(cluster)).reversed().stream()
+                .filter(backup -> !backup.time().isAfter(wanted.time()))
                 .limit(MAX_SEARCHED)
-                .map(backup -> new SavedSettings(repository, backup))
+                .toList();
+        // After a total loss, no verification may have found the damage yet, and the user has no option to choose
+        // another backup.
+        SavedSettings intact = Stream.concat(Stream.of(wanted), earlier.stream().filter(Backup::complete))
+                .flatMap(backup -> savedIfIntact(repository, backup).stream())
+                .findFirst()
+                .orElseGet(() -> new SavedSettings(repository, wanted));
+        this.latest = intact.backup();
+        if (!latest.equals(wanted)) {
+            shell.notices()
+                    .warn(new Problem(
+                            ExitCode.DONE,
+                            BackupMessage.LATEST_NOT_DAMAGED,
+                            latest.id().brief(),
+                            latest.time(),
+                            wanted.id().brief()));
+        }
+        this.source = latest.equals(newest) ? "backup:" + Backups.LATEST : latest.sourceName();
+        this.saved = earlier.stream()
+                .flatMap(backup -> savedIfIntact(repository, backup).stream())
                 .filter(SavedSettings::isComplete)
                 .findFirst()
-                .orElseGet(() -> new SavedSettings(repository, latest));
+                .orElse(intact);
+    }
+
+    private static Optional<SavedSettings> savedIfIntact(Repository repository, Backup backup) {
+        try {
+            return Optional.of(new SavedSettings(repository, backup));
+        } catch (Problem problem) {
+            var _ = DamageReason.ofOrThrow(problem);
+            return Optional.empty();
+        }
     }
 
     /**

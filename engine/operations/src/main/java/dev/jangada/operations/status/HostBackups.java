@@ -21,7 +21,7 @@ record HostBackups(Supplier<Optional<Repository>> repository, Function<Backups, 
     /** Each backup that is looked at costs a request to the store. */
     private static final int MAX_BACKUPS = 10;
 
-    /** The newest backup for which a host was read to the end. */
+    /** The newest intact backup for which a host was read to the end. */
     Optional<HostBackup> last(String host) {
         return repository.get().map(Backups::new).flatMap(backups -> {
             List<Backup> all = clusterName
@@ -36,7 +36,8 @@ record HostBackups(Supplier<Optional<Repository>> repository, Function<Backups, 
     }
 
     private static Optional<HostBackup> files(Backups backups, Backup backup, String host) {
-        return backups.manifest(backup).hostFiles().hosts().stream()
+        return backups.manifestIfIntact(backup).stream()
+                .flatMap(manifest -> manifest.hostFiles().hosts().stream())
                 .filter(saved -> saved.name().equals(host) && saved.isRead())
                 .findFirst()
                 .map(saved -> new HostBackup(

@@ -21,8 +21,11 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.crypto.ScryptCost;
+import dev.jangada.repository.format.Blob;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.index.BlobLocation;
 import dev.jangada.repository.lock.LockTiming;
 import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.repository.write.SnapshotWriter;
@@ -154,6 +157,23 @@ public final class StoredNights implements AutoCloseable {
 
     public RepositoryCatalog catalog() {
         return RepositoryCatalog.of(repository);
+    }
+
+    /** Changes a byte of the manifest of a backup in a directory. */
+    public void damageManifest(Backup backup) throws IOException {
+        Id blob = repository
+                .tree(backup.tree())
+                .find(BackupLayout.MANIFEST)
+                .orElseThrow()
+                .content()
+                .getFirst();
+        BlobLocation place = repository.reloadIndex().find(Blob.data(blob)).getFirst();
+        String pack = place.pack().toString();
+        Path file = Path.of(repository.location(), "data", pack.substring(0, 2), pack);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[(int) place.packed().offset() + 20] ^= 1;
+        Files.delete(file);
+        Files.write(file, bytes);
     }
 
     public static Instant night(int number) {

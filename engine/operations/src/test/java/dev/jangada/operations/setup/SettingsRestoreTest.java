@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.StoredSettings;
@@ -246,6 +247,22 @@ final class SettingsRestoreTest {
 
         assertThat(settings.volumes().jobs().orElseThrow().image()).isEmpty();
         assertThat(settings.volumes().jobs().orElseThrow().credentialsFile()).isEmpty();
+    }
+
+    @Test
+    void theSettingsComeFromAnEarlierBackupIfTheNewestIsDamaged() throws IOException {
+        List<Backup> backups;
+        try (StoredNights nights = nights("/lost/nas")) {
+            backUp(nights);
+            backUp(nights, 1, "uid", _ -> {}, false);
+            backups = new Backups(nights.repository()).list(Optional.empty());
+            nights.damageManifest(backups.getLast());
+        }
+
+        Settings settings = restore(plan -> assertThat(plan.latest()).isEqualTo(backups.getFirst()));
+
+        assertThat(settings.copies()).hasSize(2);
+        assertThat(user.warnings()).contains("latest-not-damaged");
     }
 
     @Test
