@@ -259,9 +259,9 @@ final class SettingsRestoreTest {
             nights.damageManifest(backups.getLast());
         }
 
-        Settings settings = restore(plan -> assertThat(plan.latest()).isEqualTo(backups.getFirst()));
+        var _ = restore(plan -> assertThat(plan.latest()).isEqualTo(backups.getFirst()));
 
-        assertThat(settings.copies()).hasSize(2);
+        assertThat(folder().resolve("jangada.yaml")).content().contains("# The three of the harbour");
         assertThat(user.warnings()).contains("latest-not-damaged");
     }
 

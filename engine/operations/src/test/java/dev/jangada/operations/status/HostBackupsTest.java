@@ -9,6 +9,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.repair.diagnosis.HostBackup;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WrittenSnapshot;
 import java.io.IOException;
@@ -46,6 +47,9 @@ final class HostBackupsTest {
         try (SnapshotWriter snapshot = nights.repository().write(Optional.empty())) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
+            try (DirectoryWriter hosts = snapshot.root().directory("hosts", BackupLayout.directory())) {
+                hosts.directory("node1", BackupLayout.directory()).close();
+            }
             WrittenSnapshot written = snapshot.finish(tree -> new Snapshot(
                     time,
                     tree,
