@@ -1,5 +1,7 @@
 package dev.jangada.dist;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
@@ -52,8 +54,9 @@ record ScheduledBackups(PackageHost node1) {
         await(
                 "the end of the run",
                 () -> node1.host().run("pgrep", "-f", "jangada.*schedule run").exit() == 1);
-        System.out.println("# a night\n"
-                + node1.must("journalctl --sync; journalctl -o cat -u 'jangada-production*' --since " + since));
+        String log = node1.must("journalctl --sync; journalctl -o cat -u 'jangada-production*' --since " + since);
+        System.out.println("# a night\n" + log);
+        assertThat(log).as("errors of the launcher in the unit's sandbox").doesNotContainPattern("bin/jangada: \\d+:");
     }
 
     /** Runs a command without printing it. */

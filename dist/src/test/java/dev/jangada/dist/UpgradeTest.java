@@ -91,7 +91,7 @@ final class UpgradeTest {
         }
         states.forEach(this::assertRestores);
 
-        backups.jangada("repository migrate");
+        backups.jangada("repository migrate --yes");
         assertRestores(states.getFirst());
         liveOneDay();
         backups.jangada("repository check --read-data");
