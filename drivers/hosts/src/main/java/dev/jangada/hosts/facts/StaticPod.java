@@ -91,4 +91,9 @@ public record StaticPod(
     public boolean isDown() {
         return state == State.EXITED || state == State.NOT_STARTED;
     }
+
+    /** Whether an API server keeps its objects under {@code /registry} in etcd. */
+    public boolean usesDefaultEtcdPrefix() {
+        return flags.getOrDefault("etcd-prefix", "/registry").matches("/?registry/?");
+    }
 }

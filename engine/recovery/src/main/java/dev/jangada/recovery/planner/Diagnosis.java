@@ -1,5 +1,6 @@
 package dev.jangada.recovery.planner;
 
+import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.recovery.plan.RecoveryCase;
@@ -136,8 +137,21 @@ final class Diagnosis {
                 && host.data()
                         .content()
                         .filter(content -> !content.hasKubeadmObjects())
-                        .filter(content -> content.cluster().isPresent() || content.revision() <= 1)
+                        .filter(content ->
+                                content.cluster().isPresent() || content.revision() <= 1 || isDefaultPrefixKnown())
                         .isPresent();
+    }
+
+    /**
+     * Under another prefix, the real cluster lacks the keys of kubeadm and of kube-system too. Under the default one, data without them is
+     * that of an API server which kept running while etcd lost its data: it writes leases, but creates no namespace again.
+     */
+    private boolean isDefaultPrefixKnown() {
+        List<StaticPod> apiServers = survey.hosts().stream()
+                .flatMap(host -> host.runtime().staticPods().stream())
+                .filter(pod -> pod.name().equals(StaticPod.API_SERVER))
+                .toList();
+        return !apiServers.isEmpty() && apiServers.stream().allMatch(StaticPod::usesDefaultEtcdPrefix);
     }
 
     /** Whether the etcd cluster of a host has no majority of the listed hosts as members, and no recovery explains that. */

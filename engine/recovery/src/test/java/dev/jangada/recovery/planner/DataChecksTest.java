@@ -17,6 +17,7 @@ import static dev.jangada.recovery.planner.Plans.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.etcd.client.Alarm;
+import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.PrintedTime;
@@ -83,6 +84,26 @@ class DataChecksTest {
         FakeHostState[] hosts = {restartedEmpty("a", 219), lost("b"), lost("c")};
         assertThat(obstacles(plan(hosts))).containsExactly("minority-cluster");
         assertThat(plan(rejoin("b"), hosts).isExecutable()).isTrue();
+    }
+
+    @Test
+    void aClusterIsEmptyIfItsApiServerKeptRunningAndWroteOnlyLeases() {
+        assertThat(obstacles(plan(withoutNamespaces(Map.of())))).containsExactly("empty-cluster", "no-data");
+        assertThat(plan(withoutNamespaces(Map.of("etcd-prefix", "/other"))).type())
+                .isEqualTo(RecoveryCase.HEALTHY);
+    }
+
+    private static FakeHostState withoutNamespaces(Map<String, String> apiServerFlags) {
+        return restartedEmpty("a", 12).with(host -> {
+            host.cluster = Optional.empty();
+            host.runtime = FakeHostState.kubeadm(new StaticPod(
+                    StaticPod.API_SERVER,
+                    List.of("/etc/kubernetes/manifests/kube-apiserver.yaml"),
+                    apiServerFlags,
+                    StaticPod.State.RUNNING,
+                    0,
+                    Optional.empty()));
+        });
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.jangada.etcd.storage.wal.LogEnd;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.EtcdParameter;
 import dev.jangada.hosts.facts.EtcdRunner;
+import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.ExitCode;
@@ -116,7 +117,7 @@ final class FakeHostState {
         return new Member(name.hashCode(), "etcd-" + name, List.of("https://" + name + ":2380"), List.of(), false);
     }
 
-    static HostRuntime kubeadm() {
+    static HostRuntime kubeadm(StaticPod... pods) {
         return new HostRuntime(
                 true,
                 false,
@@ -125,7 +126,7 @@ final class FakeHostState {
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                List.of(),
+                List.of(pods),
                 Optional.empty());
     }
 

@@ -67,8 +67,7 @@ public final class LostData implements Detector {
     private static Optional<Cause> emptyCluster(Observation observation, Diagnosis earlier) {
         boolean hasOtherPrefix = observation.hosts().stream()
                 .flatMap(host -> host.pod(Component.API_SERVER).stream())
-                .anyMatch(pod ->
-                        !pod.flags().getOrDefault("etcd-prefix", "/registry").matches("/?registry/?"));
+                .anyMatch(pod -> !pod.usesDefaultEtcdPrefix());
         if (hasOtherPrefix) {
             // kubeadm's ConfigMaps are looked for only under the default prefix.
             return Optional.empty();
