@@ -51,7 +51,7 @@ final class ArchiveTest {
                     .isEqualTo("namespace/default\n");
             host.must("ls /opt/jangada/docs/en/backup.md /opt/jangada/share/man/pt_BR/man1/jangada-backup-create.1");
             assertThat(host.must("cat /opt/jangada/share/sbom.cdx.json"))
-                    .contains("\"openjdk\"", "\"jackson-databind\"", "\"sqlite-jdbc\"");
+                    .contains("\"openjdk\"", "\"jackson-databind\"", "\"sqlite-jdbc\"", "\"name\" : \"jangada\"");
         }
     }
 

@@ -74,10 +74,8 @@ final class RunTable {
             return ": " + terminal.text(ScheduleCommandMessage.VOLUMES_CREATED, numbers.get("volumes"), added);
         }
         if (numbers.containsKey("sampledBytes") && !numbers.containsKey("objects")) {
-            return ": "
-                    + terminal.text(
-                            ScheduleCommandMessage.VOLUMES_SAMPLED,
-                            terminal.size(numbers.getOrDefault("sampledBytes", 0L)));
+            long sampled = numbers.getOrDefault("sampledBytes", 0L);
+            return ": " + terminal.text(ScheduleCommandMessage.VOLUMES_SAMPLED, terminal.size(sampled), sampled);
         }
         if (numbers.containsKey("protectedUntil")) {
             return ": "

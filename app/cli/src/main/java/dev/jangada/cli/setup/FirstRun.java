@@ -107,6 +107,9 @@ final class FirstRun {
         Optional<Instant> recorderStart = Optional.of(Instant.now())
                 .filter(_ -> hasTimer && plan.summary().isOn(Layer.CONTINUOUS_BACKUP))
                 .filter(_ -> step(SetupCommandMessage.STEP_RECORDER, "schedule", "install", "--continuous"));
+        terminal.line("");
+        terminal.say(SetupCommandMessage.STEP_STATUS, recorderStart.isPresent() ? 1 : 0);
+        terminal.flush();
         return report(FinalStatus.of(cluster(), plan.name(), recorderStart));
     }
 

@@ -60,5 +60,6 @@ enum SetupCommandMessage implements Message {
     PRINT_SHEET,
     ASK_LOCK,
     STEP_PROTECT,
-    ASK_IMAGE
+    ASK_IMAGE,
+    STEP_STATUS
 }

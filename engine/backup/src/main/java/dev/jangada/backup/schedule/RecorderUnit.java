@@ -10,9 +10,12 @@ import dev.jangada.problem.ExitCode;
  */
 public record RecorderUnit(String file, String text) {
 
-    /** Restarts are too far apart for systemd's start limit, so it never gives up. Only wrong settings stay wrong. */
-    private static final String SETTINGS =
-            "Restart=always\nRestartSec=10s\nRestartPreventExitStatus=" + ExitCode.USAGE.code() + "\n";
+    /**
+     * Restarts are too far apart for systemd's start limit, so it never gives up. Only wrong settings stay wrong. A recorder that is stopped
+     * while it starts exits as interrupted, which is no failure.
+     */
+    private static final String SETTINGS = "Restart=always\nRestartSec=10s\nRestartPreventExitStatus="
+            + ExitCode.USAGE.code() + "\nSuccessExitStatus=" + ExitCode.INTERRUPTED.code() + "\n";
 
     /**
      * Creates the unit.
