@@ -58,6 +58,8 @@
     <test.memory>-Xmx1500m</test.memory>
     <!-- Most test code runs only a few times: the second compiler begins later than usual, as in the launcher. -->
     <test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.compiler>
+    <!-- How many test classes of a module run at once. -->
+    <test.parallelism>3</test.parallelism>
     <!-- Tests with these tags are left out; the profiles below take a tag away. -->
     <test.excluded.full>full</test.excluded.full>
     <test.excluded.root>root</test.excluded.root>
@@ -447,7 +449,7 @@
                 junit.jupiter.execution.parallel.enabled=true
                 junit.jupiter.execution.parallel.config.executor-service=worker_thread_pool
                 junit.jupiter.execution.parallel.config.strategy=fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+                junit.jupiter.execution.parallel.config.fixed.parallelism=${test.parallelism}
                 junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               </configurationParameters>
             </properties>
@@ -670,6 +672,8 @@
         <test.excluded.full>none-is-too-long</test.excluded.full>
         <lab.kubernetes>newest</lab.kubernetes>
         <lab.kex />
+        <!-- Three clusters of three hosts overload two cores until SSH logins time out. -->
+        <test.parallelism>2</test.parallelism>
       </properties>
     </profile>
     <!-- Tests that need root: they mount file systems and boot hosts. Active when root runs the build. -->
