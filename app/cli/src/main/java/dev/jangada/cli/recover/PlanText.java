@@ -29,7 +29,12 @@ record PlanText(Terminal terminal) {
         boolean hasHeadline = proposal.diagnosis().stream()
                 .flatMap(diagnosis -> diagnosis.causes().stream())
                 .anyMatch(cause -> cause.remedy() instanceof Remedy.Recovery);
-        proposal.recovery().ifPresent(plan -> print(plan, recover.data(plan), hasHeadline && plan.isExecutable()));
+        if (proposal.isUndecided()) {
+            terminal.say(RecoverMessage.CASE_UNDECIDED);
+        }
+        proposal.recovery()
+                .ifPresent(plan -> print(
+                        plan, recover.data(plan), proposal.isUndecided() || (hasHeadline && plan.isExecutable())));
         terminal.flush();
     }
 

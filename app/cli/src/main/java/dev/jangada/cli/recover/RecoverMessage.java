@@ -107,5 +107,6 @@ enum RecoverMessage implements Message {
     OWN_EXPORTED,
     OWN_PROCEDURE,
     OWN_STEP,
-    OWN_NEXT
+    OWN_NEXT,
+    CASE_UNDECIDED
 }

@@ -22,11 +22,9 @@ public record DiagnosisText(Terminal terminal) {
                     cause.remedy().text()));
             terminal.line("");
         }
-        if (!causes.isEmpty()) {
-            for (Problem problem : diagnosis.observation().unchecked()) {
-                terminal.paragraph(terminal.text(StatusCommandMessage.DIAGNOSIS_INCOMPLETE, problem));
-                terminal.line("");
-            }
+        for (Problem problem : diagnosis.observation().unchecked()) {
+            terminal.paragraph(terminal.text(StatusCommandMessage.DIAGNOSIS_INCOMPLETE, problem));
+            terminal.line("");
         }
         terminal.flush();
     }

@@ -30,9 +30,18 @@ public record Proposal(Optional<Diagnosis> diagnosis, Optional<RepairPlan> repai
                 || recovery.filter(RecoveryPlan::isExecutable).isPresent();
     }
 
-    /** Whether something is wrong that no plan can remove now. */
+    /** Whether something is wrong that no plan can remove now, or may be. */
     public boolean isRefused() {
-        return !isExecutable() && (!outages().isEmpty() || !obstacles().isEmpty());
+        return !isExecutable() && (!outages().isEmpty() || !obstacles().isEmpty() || isUndecided());
+    }
+
+    /** Whether etcd is healthy and no cause was found, but a symptom could not be examined. */
+    public boolean isUndecided() {
+        return recovery.filter(plan -> plan.type() == RecoveryCase.HEALTHY).isPresent()
+                && diagnosis
+                        .filter(found -> found.causes().isEmpty()
+                                && !found.observation().unchecked().isEmpty())
+                        .isPresent();
     }
 
     private List<LocalizedMessage> obstacles() {

@@ -210,10 +210,15 @@ public final class Observation {
         try {
             return read.get();
         } catch (Problem problem) {
-            if (unchecked.stream().noneMatch(known -> known.toString().equals(problem.toString()))) {
-                unchecked.add(problem);
-            }
+            notChecked(problem);
             return Optional.empty();
+        }
+    }
+
+    /** Records why a symptom could not be examined. */
+    public void notChecked(Problem reason) {
+        if (unchecked.stream().noneMatch(known -> known.toString().equals(reason.toString()))) {
+            unchecked.add(reason);
         }
     }
 

@@ -3,6 +3,8 @@ package dev.jangada.repair.webhooks;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.HostConnections;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.recovery.proof.ApiServer;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Component;
@@ -39,17 +41,25 @@ public final class DeadBackends implements Detector {
         boolean isSuspect = observation.hosts().stream()
                 .flatMap(host -> host.facts().staticPods().pods().stream())
                 .anyMatch(StaticPod::reportsDeadBackend);
-        if (!isSuspect || !observation.hasQuorum()) {
+        if (!isSuspect) {
             return List.of();
         }
-        return observation.hosts(HostRole.CONTROL_PLANE).stream()
-                .filter(host ->
-                        host.isRunning(Component.API_SERVER) && (host.etcd().isEmpty() || host.isEtcdHealthy()))
-                .map(ObservedHost::name)
-                .filter(node -> !earlier.explains(node, Component.API_SERVER))
-                .limit(1)
-                .flatMap(node -> observation.get(new Trial(node)).orElse(List.of()).stream()
-                        .map(blockade -> cause(observation, node, blockade)))
+        List<ObservedHost> usable = observation.hosts(HostRole.CONTROL_PLANE).stream()
+                .filter(host -> observation.hasQuorum()
+                        && host.isRunning(Component.API_SERVER)
+                        && (host.etcd().isEmpty() || host.isEtcdHealthy()))
+                .filter(host -> !earlier.explains(host.name(), Component.API_SERVER))
+                .toList();
+        if (usable.isEmpty()) {
+            // Another cause is repaired first, and the diagnosis that follows tries again.
+            if (earlier.causes().isEmpty()) {
+                observation.notChecked(new Problem(ExitCode.FAILED, WebhookMessage.NO_API_SERVER));
+            }
+            return List.of();
+        }
+        String node = usable.getFirst().name();
+        return observation.get(new Trial(node)).orElse(List.of()).stream()
+                .map(blockade -> cause(observation, node, blockade))
                 .toList();
     }
 

@@ -28,7 +28,8 @@ enum WebhookMessage implements Message {
     SUSPEND,
     WAIT_UNBLOCKED,
     STILL_BLOCKED,
-    NOT_JSON;
+    NOT_JSON,
+    NO_API_SERVER;
 
     LocalizedMessage of(Object... arguments) {
         return new LocalizedMessage(this, List.of(arguments));

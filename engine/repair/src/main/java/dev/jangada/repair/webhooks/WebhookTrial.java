@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +39,13 @@ final class WebhookTrial {
                "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}]}}
             """;
 
+    /** How kubectl and SSH report that a request got no answer. An error that names a webhook is an answer. */
+    private static final Pattern NO_ANSWER = Pattern.compile(
+            "(?is)(?!.*webhook \").*(timeout|timed out|deadline exceeded|unable to connect|was refused|did not finish|was lost).*");
+
     private final Kubectl kubectl;
+
+    private final List<Problem> unanswered = new CopyOnWriteArrayList<>();
 
     /** Those with the failure policy {@code Fail}. */
     private final List<Webhook> webhooks = new ArrayList<>();
@@ -69,7 +76,7 @@ final class WebhookTrial {
     /**
      * Finds the webhooks that block such a request.
      *
-     * @throws Problem if the webhooks cannot be listed
+     * @throws Problem if the webhooks cannot be listed, or none was found and a request got no answer
      */
     static List<Blockade> run(Kubectl kubectl) {
         var trial = new WebhookTrial(kubectl);
@@ -80,7 +87,11 @@ final class WebhookTrial {
                 MAX_PARALLEL_REQUESTS,
                 trial::send,
                 result -> result.ifPresent(blockade -> found.putIfAbsent(blockade.extension(), blockade)));
-        return found.isEmpty() ? trial.hanging() : List.copyOf(found.values());
+        List<Blockade> blockades = found.isEmpty() ? trial.hanging() : List.copyOf(found.values());
+        if (blockades.isEmpty() && !trial.unanswered.isEmpty()) {
+            throw trial.unanswered.getFirst();
+        }
+        return blockades;
     }
 
     /** A webhook whose failures are ignored still blocks the renewal of a Lease if it hangs for longer than the controllers wait. */
@@ -204,6 +215,9 @@ final class WebhookTrial {
             request.send().run();
             return Optional.empty();
         } catch (Problem refused) {
+            if (NO_ANSWER.matcher(refused.toString()).matches()) {
+                unanswered.add(refused);
+            }
             return blockade(
                     request, String.valueOf(refused.localized().arguments().getLast()));
         }

@@ -6,13 +6,16 @@ import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Cause;
+import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.repair.diagnosis.FakeCluster;
 import dev.jangada.repair.procedure.FakeAccess;
 import dev.jangada.repair.procedure.RepairDraft;
 import dev.jangada.repair.procedure.RepairStep;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When a dead backend is a cause, and what its repair plans. */
@@ -52,6 +55,17 @@ class DeadBackendsTest {
 
         assertThat(cluster.detect(new DeadBackends())).isEmpty();
         assertThat(cluster.asked).containsExactly(new DeadBackends.Trial("node1"));
+    }
+
+    @Test
+    void aLogLineThatCannotBeExaminedLeavesTheDiagnosisIncomplete() {
+        IntStream.rangeClosed(1, 3).forEach(number -> cluster.node(number).stop(StaticPod.ETCD));
+
+        Diagnosis diagnosis = Diagnosis.of(cluster.observe(), List.of(new DeadBackends()));
+
+        assertThat(diagnosis.observation().unchecked())
+                .extracting(Problem::message)
+                .containsExactly(WebhookMessage.NO_API_SERVER);
     }
 
     @Test

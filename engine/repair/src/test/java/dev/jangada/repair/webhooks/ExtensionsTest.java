@@ -1,6 +1,7 @@
 package dev.jangada.repair.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.procedure.HostConnections;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,6 +156,18 @@ class ExtensionsTest {
 
         mutating.putBack(this::kubectl, new byte[0]);
         assertThat(mutating.copy(this::kubectl)).isEqualTo(copy);
+    }
+
+    @Test
+    void aDryRunWithoutAnAnswerDoesNotClearAWebhook() {
+        webhook("Mutating", "pods", "");
+        Kubectl slow = (input, arguments) -> kubectl(
+                input,
+                Stream.of(arguments)
+                        .map(word -> word.startsWith("--request-timeout") ? "--request-timeout=1ns" : word)
+                        .toArray(String[]::new));
+
+        assertThatThrownBy(() -> WebhookTrial.run(slow)).isInstanceOf(Problem.class);
     }
 
     @Test
