@@ -33,7 +33,7 @@ class LockModelTest {
     /** An even seed gives the storage a clock of its own. */
     private static final long SEED = 2 * Long.getLong("jangada.seed", 1);
 
-    @TempDir(factory = ModelTest.InMemory.class)
+    @TempDir(factory = SimulatedLives.InMemory.class)
     Path folder;
 
     private void live(long seed, BiConsumer<Simulation, LockModel> story) throws IOException {
