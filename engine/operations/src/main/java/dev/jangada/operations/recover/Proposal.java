@@ -64,7 +64,8 @@ public record Proposal(Optional<Diagnosis> diagnosis, Optional<RepairPlan> repai
         return root;
     }
 
-    private RecoveryPlan withoutRecovery() {
+    /** A plan without steps, which only says whether etcd is healthy. */
+    RecoveryPlan withoutRecovery() {
         Observation seen = diagnosis.orElseThrow().observation();
         boolean isHealthy = seen.unobserved().isEmpty()
                 && seen.hosts(HostRole.ETCD).stream().allMatch(ObservedHost::isEtcdHealthy);
