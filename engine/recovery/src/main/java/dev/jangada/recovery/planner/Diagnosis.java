@@ -137,8 +137,9 @@ final class Diagnosis {
                 && host.data()
                         .content()
                         .filter(content -> !content.hasKubeadmObjects())
-                        .filter(content ->
-                                content.cluster().isPresent() || content.revision() <= 1 || isDefaultPrefixKnown())
+                        .filter(content -> content.cluster().isPresent()
+                                || content.revision() <= 1
+                                || runsApiServerWithDefaultPrefix())
                         .isPresent();
     }
 
@@ -146,12 +147,13 @@ final class Diagnosis {
      * Under another prefix, the real cluster lacks the keys of kubeadm and of kube-system too. Under the default one, data without them is
      * that of an API server which kept running while etcd lost its data: it writes leases, but creates no namespace again.
      */
-    private boolean isDefaultPrefixKnown() {
+    private boolean runsApiServerWithDefaultPrefix() {
         List<StaticPod> apiServers = survey.hosts().stream()
                 .flatMap(host -> host.runtime().staticPods().stream())
                 .filter(pod -> pod.name().equals(StaticPod.API_SERVER))
                 .toList();
-        return !apiServers.isEmpty() && apiServers.stream().allMatch(StaticPod::usesDefaultEtcdPrefix);
+        return apiServers.stream().anyMatch(pod -> pod.state() == StaticPod.State.RUNNING)
+                && apiServers.stream().allMatch(StaticPod::usesDefaultEtcdPrefix);
     }
 
     /** Whether the etcd cluster of a host has no majority of the listed hosts as members, and no recovery explains that. */
