@@ -12,6 +12,9 @@ import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -574,6 +577,12 @@ class VolumeDataCommandsTest {
             assertThat(volumeMessages(receiver).getLast().path("text").asText())
                     .contains("00000000", WIKI, "The node is down.");
 
+            // A night reads only the packs whose random IDs are in its share, so this one is made to owe them all.
+            try (var backend = new LocalBackend(Path.of(fixture.url()));
+                    Repository repository = Repository.open(
+                            backend, BackupFixture.PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
+                repository.saveStatus("volumescrub.json", new ScrubPosition(0, NOW, Duration.ofDays(1), 1, 1).json());
+            }
             // The cluster has no PVCs, so none fails.
             CliResult run = fixture.run("schedule", "run");
             assertThat(run.out()).as(run.err()).contains("a sample of").contains("4 backups removed");
