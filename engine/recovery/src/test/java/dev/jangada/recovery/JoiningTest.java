@@ -110,6 +110,7 @@ class JoiningTest {
 
     /** The outcome of etcd-io/etcd#13766, caused here by changing a value in the database of a running member. */
     @Test
+    @Tag("full")
     void aHealthyMemberWithOtherDataIsFoundAndRejoins() {
         cluster.awaitEtcd();
         cluster.etcd("node1").put(KEY, "diverging-a".getBytes(UTF_8));
@@ -140,6 +141,7 @@ class JoiningTest {
 
     /** Kubespray's {@code etcd_deployment_type: docker}: etcd gets its settings from a file, and not from systemd. */
     @Test
+    @Tag("full")
     void etcdInContainersIsRecoveredAndJoins() {
         try (HostCluster cluster =
                 HostCluster.start(options -> options.masters(3).layout(Layout.DOCKER))) {

@@ -85,6 +85,7 @@ class RecoveryTest {
     }
 
     @Test
+    @Tag("full")
     void continuesAfterEveryLineOfItsJournal() {
         JournalFolder of;
         RecoveryPlan plan;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Standalone
+@Tag("full")
 @Tag("root")
 @Timeout(1_200)
 class KubeadmInstallationTest {

@@ -56,6 +56,7 @@ final class CreateOnFullDiskTest {
     private static final List<String> POINTS = List.of("data", "index", "snapshots");
 
     @Test
+    @Tag("full")
     void theRepositorysDiskAtAnyPoint() throws IOException {
         try (ControlPlane still = ControlPlane.start(options -> options.withoutControllerManager());
                 SmallDisk disk = SmallDisk.on(folder.resolve("repository"))) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Standalone
 @Order(1) // Mostly waits, which would otherwise leave the CPUs idle at the end.
+@Tag("full")
 @Tag("root")
 final class WholeLifeTest {
 

@@ -97,6 +97,7 @@ class KubeadmDisastersTest {
     }
 
     @Test
+    @Tag("full")
     @Order(3)
     void aKilledRepairIsAbortedAndRunAgain(@TempDir Path folder) throws IOException {
         new RepairSample(new RepairLab(cluster, folder)).aManifestHasATypo();
@@ -104,6 +105,7 @@ class KubeadmDisastersTest {
 
     /** kubeadm gives the first node an --initial-cluster with itself alone, so without data it starts a new, healthy cluster. A later test changes that. */
     @Test
+    @Tag("full")
     @Order(4)
     void anEmptyClusterDoesNotReplaceTheOnlyRealData(@TempDir Path folder) throws IOException {
         String inventory = cluster.inventory().toString();
@@ -165,6 +167,7 @@ class KubeadmDisastersTest {
 
     /** After a power cut, the members with the longest logs have pages of zeros in their databases. */
     @Test
+    @Tag("full")
     void damagedDatabasesAreNotChosen() {
         var _ = cluster.host("node1").shell(STOP);
         await(() -> cluster.etcdctl("node2", "put", "/after-node1-stopped", "x").exit() == 0);

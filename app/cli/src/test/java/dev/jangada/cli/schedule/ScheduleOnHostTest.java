@@ -135,6 +135,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
+    @Tag("full")
     void aFleetHasATimerForEachCluster() {
         installed.settings("");
         host.write("/etc/jangada/fleet/north/jangada.yaml", host.read(InstalledHost.SETTINGS));
@@ -236,6 +237,7 @@ final class ScheduleOnHostTest {
 
     /** A link leads to the disk of the repository. What it is mounted from goes away, and comes back while a run waits. */
     @Test
+    @Tag("full")
     void theDiskOfTheRepositoryIsMountedAndWaitedFor() {
         installed.settings("");
         onHost("mkdir -p /srv/nas/disk /mnt/nas && ln -s /mnt/nas /srv/backups");
@@ -289,6 +291,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
+    @Tag("full")
     void aRunThatWasMissedIsCaughtUpAfterTheNextStart() throws IOException {
         installed.settings("");
         // A change of the administrator's, as the unit says where it belongs; an installation leaves it alone.
@@ -313,6 +316,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
+    @Tag("full")
     void aRunThatThePowerCutInterruptedDoesNotHinderTheNext() {
         installed.settings("");
         installed.must("schedule", "install");
