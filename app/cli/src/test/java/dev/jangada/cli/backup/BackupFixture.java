@@ -3,6 +3,7 @@ package dev.jangada.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.PackagedProgram;
@@ -21,6 +22,7 @@ import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.crypto.KeyFile;
 import dev.jangada.repository.documents.EncryptedFiles;
+import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
@@ -179,6 +181,30 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
                                     .bytes());
             repository.forget(List.of(now));
             return then.toString();
+        }
+    }
+
+    /** Changes a byte of a data blob in the directory of a repository. */
+    public static void damage(Repository repository, Id blob, Path directory) throws IOException {
+        var place = repository.reloadIndex().find(Blob.data(blob)).getFirst();
+        String id = place.pack().toString();
+        Path pack = directory.resolve("data").resolve(id.substring(0, 2)).resolve(id);
+        byte[] bytes = Files.readAllBytes(pack);
+        bytes[(int) place.packed().offset()] ^= 1;
+        Files.delete(pack);
+        Files.write(pack, bytes);
+    }
+
+    /** Changes a byte of the manifest of a backup on a directory. */
+    void damageManifest(String id) throws IOException {
+        try (var backend = new LocalBackend(Path.of(url));
+                Repository repository =
+                        Repository.open(backend, PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
+            var manifest = repository
+                    .tree(repository.snapshots().load(Id.parse(id)).tree())
+                    .find(BackupLayout.MANIFEST)
+                    .orElseThrow();
+            damage(repository, manifest.content().getFirst(), Path.of(url));
         }
     }
 

@@ -114,6 +114,17 @@ final class NamespaceOwnerTest {
     }
 
     @Test
+    void aDamagedBackupDoesNotPreventTheNextOne() throws IOException {
+        String damaged = fixture.create().path("id").asText();
+        fixture.damageManifest(damaged);
+        assertThat(fixture.run("backup", "show").code()).isNotZero();
+
+        run(0, "backup create");
+
+        assertThat(run(0, "backup show").out()).doesNotContain(damaged);
+    }
+
+    @Test
     void lostPermissionsDoNotReplaceAWholeBackupOrDump() throws IOException {
         String whole = BackupFixture.json(
                         run(0, asAdministrator("backup create -o json")).out())

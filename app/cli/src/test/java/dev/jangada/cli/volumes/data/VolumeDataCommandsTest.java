@@ -1,5 +1,6 @@
 package dev.jangada.cli.volumes.data;
 
+import static dev.jangada.cli.backup.BackupFixture.damage;
 import static dev.jangada.cli.backup.BackupFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -427,16 +428,6 @@ class VolumeDataCommandsTest {
         assertThat(json(second.must("volumes", "list", UPLOADS, "-o", "json")).path("volumes"))
                 .hasSize(3);
         second.must("repository", "check", "--read-data");
-    }
-
-    private static void damage(Repository repository, Id blob, Path directory) throws IOException {
-        var place = repository.reloadIndex().find(Blob.data(blob)).getFirst();
-        String id = place.pack().toString();
-        Path pack = directory.resolve("data").resolve(id.substring(0, 2)).resolve(id);
-        byte[] bytes = Files.readAllBytes(pack);
-        bytes[(int) place.packed().offset()] ^= 1;
-        Files.delete(pack);
-        Files.write(pack, bytes);
     }
 
     @Test
