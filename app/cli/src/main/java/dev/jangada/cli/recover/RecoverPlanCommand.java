@@ -49,7 +49,7 @@ final class RecoverPlanCommand implements Callable<Integer> {
                     output.isJson() ? new PlanningProgress(terminal, _ -> {}) : new PlanningProgress(terminal));
             if (output.isJson()) {
                 ObjectNode document = proposal.toJson();
-                proposal.diagnosis().ifPresent(diagnosis -> document.set("causes", DiagnosisJson.causes(diagnosis)));
+                proposal.diagnosis().ifPresent(diagnosis -> DiagnosisJson.addTo(document, diagnosis));
                 proposal.recovery().flatMap(recover::data).ifPresent(data -> document.set("data", data.toJson()));
                 JsonOutput.print(terminal, document);
             } else {

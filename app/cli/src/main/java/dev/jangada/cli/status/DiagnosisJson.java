@@ -2,7 +2,6 @@ package dev.jangada.cli.status;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Diagnosis;
@@ -11,9 +10,9 @@ import dev.jangada.repair.diagnosis.Diagnosis;
 public final class DiagnosisJson {
     private DiagnosisJson() {}
 
-    /** The value of the field {@code causes}. */
-    public static ArrayNode causes(Diagnosis diagnosis) {
-        ArrayNode causes = Json.mapper().createArrayNode();
+    /** Adds the fields {@code causes} and {@code notExamined}. */
+    public static void addTo(ObjectNode document, Diagnosis diagnosis) {
+        ArrayNode causes = document.putArray("causes");
         for (Cause cause : diagnosis.causes()) {
             ObjectNode json = causes.addObject()
                     .put("code", cause.code())
@@ -25,6 +24,8 @@ public final class DiagnosisJson {
                     .put("kind", cause.remedy().kind())
                     .put("sentence", cause.remedy().text().toString());
         }
-        return causes;
+        diagnosis.observation().unchecked().stream()
+                .map(problem -> problem.localized().toString())
+                .forEach(document.putArray("notExamined")::add);
     }
 }

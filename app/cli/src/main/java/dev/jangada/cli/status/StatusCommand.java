@@ -89,8 +89,8 @@ public final class StatusCommand implements Callable<Integer> {
         StatusRequest plan = collect.plan(name, BackupsReader.opening(cluster.repository()::open));
         if (format == Format.json) {
             DiagnosedStatus found = collect.run(plan, _ -> {});
-            ObjectNode json = StatusJson.of(found.status(), plan.next()::line)
-                    .set("causes", DiagnosisJson.causes(found.diagnosis()));
+            ObjectNode json = StatusJson.of(found.status(), plan.next()::line);
+            DiagnosisJson.addTo(json, found.diagnosis());
             found.wal()
                     .ifPresent(wal -> json.putObject("etcdWal")
                             .put(
