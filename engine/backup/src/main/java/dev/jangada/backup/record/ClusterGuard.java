@@ -6,10 +6,12 @@ import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.etcd.client.StoredKey;
 import dev.jangada.kube.storage.ClusterIdentity;
+import dev.jangada.kube.storage.KeyLayout;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the recorder away from an etcd that is empty or holds another cluster. Members that have lost their disks often start again without
@@ -49,8 +51,17 @@ final class ClusterGuard {
         return StoredKey.value(client, member, ClusterIdentity.KEY)
                 .map(stored ->
                         ClusterIdentity.of(stored).map(ClusterIdentity::uid).orElse(UidTag.UNKNOWN))
-                // An API server with another --etcd-prefix writes this key too.
-                .orElseGet(() ->
-                        StoredKey.value(client, member, "compact_rev_key").isPresent() ? UidTag.UNKNOWN : UidTag.EMPTY);
+                .orElseGet(() -> hasOtherPrefix(client, member) ? UidTag.UNKNOWN : UidTag.EMPTY);
+    }
+
+    /**
+     * Whether an API server with another {@code --etcd-prefix} writes to an etcd that has no kube-system. One that has outlived the data of its
+     * etcd compacts it too, without creating the namespaces again, but its leases show its prefix.
+     */
+    private static boolean hasOtherPrefix(EtcdClient client, Endpoint member) {
+        return StoredKey.value(client, member, "compact_rev_key").isPresent()
+                && Stream.of("/masterleases/", "/leases/")
+                        .allMatch(leases -> StoredKey.list(client, member, KeyLayout.DEFAULT_PREFIX + leases)
+                                .isEmpty());
     }
 }

@@ -1,10 +1,13 @@
 package dev.jangada.backup.record;
 
+import static dev.jangada.problem.Problems.hasProblem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeGap;
 import dev.jangada.backup.changes.ChangeLog;
@@ -12,6 +15,7 @@ import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
+import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.Cursor;
 import dev.jangada.etcd.storage.mvcc.Change;
@@ -56,6 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recorder against real etcd servers that fail, compact and are restored. */
 @Standalone
@@ -382,6 +387,29 @@ final class RecorderTest {
                 .extracting(Timeline::clusterId)
                 .containsOnly(timelines.getFirst().clusterId());
         assertThat(log().windows()).hasSize(3);
+    }
+
+    /** An API server that outlives the data of its etcd goes on writing, but creates the namespaces only when it starts. */
+    @ParameterizedTest
+    @ValueSource(strings = {"masterleases/10.0.0.1", "leases/kube-node-lease/node1"})
+    void anEmptyEtcdUnderARunningApiServerIsRefused(String lease) throws IOException {
+        EtcdGateway gateway = start(EtcdVersion.V3_6, 1);
+        var _ = recordOnce();
+        replaceData(Optional.empty());
+        var guard = new ClusterGuard(new Backups(repository), RunningRecorder.CLUSTER);
+        Endpoint member = Endpoint.of(etcd.member(0).endpoint(), false);
+
+        try (EtcdClient client = EtcdClient.open(EtcdAccess.to(List.of(member)))) {
+            gateway.put("compact_rev_key", VALUE);
+            gateway.put("/registry/other-prefix/" + lease, VALUE);
+            assertThatCode(() -> guard.requireSameCluster(client, member))
+                    .as("with another --etcd-prefix, the cluster is unknown")
+                    .doesNotThrowAnyException();
+
+            gateway.put("/registry/" + lease, VALUE);
+            assertThatThrownBy(() -> guard.requireSameCluster(client, member))
+                    .satisfies(hasProblem(RecorderMessage.RECORDER_OTHER_CLUSTER, member, RunningRecorder.CLUSTER));
+        }
     }
 
     private void replaceData(Optional<Path> snapshot) throws IOException {
