@@ -21,7 +21,7 @@ public record CommandResult(int exit, String stdout, String stderr) {
     /** Standard output of a command that must succeed. */
     public String orFail() {
         if (exit != 0) {
-            throw new LabException("exit code " + exit + ": " + stderr.strip());
+            throw new LabException("exit code " + exit + ": " + (stderr.isBlank() ? stdout : stderr).strip());
         }
         return stdout;
     }
