@@ -93,6 +93,8 @@ final class UpgradeTest {
 
         backups.jangada("repository migrate --yes");
         assertRestores(states.getFirst());
+        // With the oldest files only, the next night would hold the newer ones.
+        assertRestores(states.getLast());
         liveOneDay();
         backups.jangada("repository check --read-data");
     }
