@@ -71,7 +71,8 @@ class ReplacedNodeTest {
             var _ = first.shell(
                     "rm -rf /etc/kubernetes/* /var/lib/etcd /var/lib/kubelet/*; mkdir /etc/kubernetes/manifests; systemctl start containerd");
             var _ = first.shell(join + " --control-plane --certificate-key " + key + " --apiserver-advertise-address "
-                    + first.address() + " --ignore-preflight-errors=SystemVerification,FileExisting-iptables 2>&1");
+                    + first.address()
+                    + " --ignore-preflight-errors=SystemVerification,FileExisting-iptables,ImagePull 2>&1");
             assertThat(cluster.etcd("node2").memberList().path("members"))
                     .hasSize(3)
                     .noneMatch(member -> member.path("isLearner").asBoolean());
