@@ -82,7 +82,10 @@ public final class Directories {
         return done;
     }
 
-    /** Deletes a directory and its content, if it exists. Links are deleted, not followed. */
+    /**
+     * Deletes a directory and its content, if it exists. Another process may delete it at the same time. Links are
+     * deleted, not followed.
+     */
     public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return;
@@ -92,6 +95,14 @@ public final class Directories {
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Files.deleteIfExists(file);
                 return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw failure;
             }
 
             @Override

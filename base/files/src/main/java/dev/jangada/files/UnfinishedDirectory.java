@@ -126,7 +126,8 @@ public final class UnfinishedDirectory implements Closeable {
             try (FileChannel channel =
                             FileChannel.open(file, Set.of(StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
                     FileLock lock = channel.tryLock()) {
-                if (lock == null) {
+                // The owner may have called unlock() since the file was opened.
+                if (lock == null || !Files.exists(file)) {
                     return;
                 }
                 deleteContent(directory);
@@ -164,8 +165,9 @@ public final class UnfinishedDirectory implements Closeable {
      * Deletes the locked file, so that the directory can be renamed. Other processes will not delete it from now on.
      */
     public void unlock() throws IOException {
-        lock.close();
+        // In this order, because a file that exists without a lock marks the directory as abandoned.
         Files.deleteIfExists(path.resolve(LOCK));
+        lock.close();
     }
 
     /** Deletes the directory with its content, unless it was renamed. */

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,51 @@ class UnfinishedDirectoryTest {
         }
         assertThat(folder.resolve("named")).isDirectoryContaining("glob:**data");
         assertThat(folder.toFile().list()).containsExactly("named");
+    }
+
+    /** Each process looks for leftovers among the directories that the others are creating and deleting. */
+    @Test
+    void processesThatWorkInOnePlaceDoNotDisturbEachOther() throws Exception {
+        var workers = new ArrayList<Process>();
+        try {
+            for (int i = 0; i < 3; i++) {
+                workers.add(new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Worker.class.getName(),
+                                folder.toString())
+                        .redirectErrorStream(true)
+                        .start());
+            }
+            for (Process worker : workers) {
+                assertThat(worker.inputReader().lines()).endsWith("done");
+            }
+            assertThat(folder).isEmptyDirectory();
+        } finally {
+            workers.forEach(Process::destroyForcibly);
+        }
+    }
+
+    static final class Worker {
+
+        private Worker() {}
+
+        static void main(String[] arguments) throws IOException {
+            for (int i = 0; i < 3000; i++) {
+                try (var directory = UnfinishedDirectory.in(Path.of(arguments[0]))) {
+                    Path data = Files.createFile(directory.path().resolve("data"));
+                    if (i % 2 == 0) {
+                        directory.unlock();
+                    }
+                    // Fails if another process has deleted it.
+                    Files.size(data);
+                }
+            }
+            IO.println("done");
+        }
     }
 
     private Path leftover(String name) throws IOException {
