@@ -57,6 +57,14 @@ final class Connection implements Closeable {
 
     private boolean answer(Head head) throws IOException, InterruptedException {
         Journal.Entry entry = journal.arrived(head);
+        try {
+            return answer(head, entry);
+        } finally {
+            entry.end();
+        }
+    }
+
+    private boolean answer(Head head, Journal.Entry entry) throws IOException, InterruptedException {
         Fault fault = faults.on(entry.request());
         entry.meets(fault);
         while (fault instanceof Fault.Delay(Duration by, Fault then)) {

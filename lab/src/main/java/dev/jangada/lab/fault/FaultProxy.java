@@ -101,6 +101,11 @@ public final class FaultProxy implements AutoCloseable {
         return journal.writes();
     }
 
+    /** Whether a write may still reach the server. One whose client went away in the middle of it ends without a status. */
+    public boolean hasWritesInProgress() {
+        return journal.hasWritesInProgress();
+    }
+
     /** Forgets what has come so far; counts begin at 1 again. */
     public void forget() {
         journal.forget();

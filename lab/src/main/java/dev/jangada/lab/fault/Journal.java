@@ -19,6 +19,7 @@ final class Journal {
         private final Request request;
         private volatile Fault fault = Fault.NONE;
         private volatile int status;
+        private volatile boolean ended;
 
         private Entry(Request request) {
             this.request = request;
@@ -34,6 +35,10 @@ final class Journal {
 
         void answered(int given) {
             status = given;
+        }
+
+        void end() {
+            ended = true;
         }
 
         private Exchange exchange() {
@@ -65,6 +70,10 @@ final class Journal {
 
     synchronized List<Exchange> writes() {
         return writes.stream().map(Entry::exchange).toList();
+    }
+
+    synchronized boolean hasWritesInProgress() {
+        return writes.stream().anyMatch(entry -> !entry.ended);
     }
 
     synchronized void forget() {

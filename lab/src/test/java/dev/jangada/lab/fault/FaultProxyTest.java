@@ -11,9 +11,16 @@ import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Lab;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.SourceCluster;
+import dev.jangada.lab.Wait;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 @Lab
@@ -126,6 +133,27 @@ class FaultProxyTest {
             assertThatThrownBy(() -> create(api, "unborn")).isInstanceOf(LabException.class);
             assertThat(cluster.api().answers(MAPS + "/unborn")).isFalse();
             assertThat(proxy.writes()).extracting(Exchange::status).containsOnly(0);
+        }
+    }
+
+    @Test
+    void aWriteWhoseClientGoesAwayBeforeItsBodyEndsWithoutAStatus(@SourceCluster ControlPlane cluster)
+            throws IOException {
+        try (FaultProxy proxy = FaultProxy.before(cluster)) {
+            SSLContext tls = cluster.authority().context(cluster.authority().client("ana", "system:masters"));
+            try (Socket client = tls.getSocketFactory()
+                    .createSocket(
+                            InetAddress.getLoopbackAddress(),
+                            URI.create(proxy.url()).getPort())) {
+                String head = "POST " + MAPS + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n";
+                client.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                Wait.until(Duration.ofMinutes(1), proxy::hasWritesInProgress, () -> new LabException("no write came"));
+            }
+            Wait.until(
+                    Duration.ofMinutes(1),
+                    () -> !proxy.hasWritesInProgress(),
+                    () -> new LabException("the write did not end"));
+            assertThat(proxy.writes()).extracting(Exchange::status).containsExactly(0);
         }
     }
 

@@ -194,12 +194,7 @@ class KilledRestoreTest {
         }
         proxy.heal();
         // What was under way reaches the server all the same; the server does not know that nobody waits any more.
-        Wait.until(
-                PATIENCE,
-                () -> proxy.writes().stream()
-                        .allMatch(exchange ->
-                                exchange.status() != 0 || exchange.fault().equals(Fault.breakBefore())),
-                () -> new LabException("writes are still under way"));
+        Wait.until(PATIENCE, () -> !proxy.hasWritesInProgress(), () -> new LabException("writes are still under way"));
     }
 
     /** The uids of what is there of a plan's objects. */
