@@ -27,6 +27,7 @@ import dev.jangada.repository.index.ReloadableIndex;
 import dev.jangada.repository.lock.LocalLockRegistry;
 import dev.jangada.repository.lock.Locks;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
@@ -46,6 +47,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -592,6 +594,19 @@ public final class Repository implements AutoCloseable {
     public IndexRepair repairIndex(boolean askEveryPack) {
         requireSame();
         return maintenance.repairIndex(askEveryPack);
+    }
+
+    /**
+     * Requires that {@link #repairIndex} has nothing to add, so that data which cannot be found is really lost.
+     *
+     * @throws Problem if an index file is damaged, or a pack is not in the index
+     */
+    public void requireCompleteIndex() {
+        Set<Id> packs = ConcurrentHashMap.newKeySet();
+        direct.list(FileKind.PACK, (name, _) -> packs.add(Id.parse(name)));
+        if (!packs.stream().allMatch(reloadIndex()::containsPack)) {
+            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.INDEX_NEEDS_REPAIR, location());
+        }
     }
 
     /**

@@ -174,6 +174,17 @@ public final class ChangeLog {
         return List.copyOf(warnings);
     }
 
+    /**
+     * Requires that no moments are hidden which a repair of the repository's index would bring back.
+     *
+     * @throws Problem if some may be
+     */
+    public void requireNoHiddenMoments() {
+        if (!catalog.damage().isEmpty()) {
+            repository().requireCompleteIndex();
+        }
+    }
+
     /** Returns the timelines, in the order in which they begin. */
     public List<Timeline> timelines() {
         return List.copyOf(timelines);

@@ -120,6 +120,9 @@ public record BackupStatus(
             ChangeLog log = ChangeLog.open(repository, cluster);
             recorder = RecorderStatus.of(log, evidence.last(Kind.CHANGES, cluster));
             isRecorderExpected = recorder.map(known -> !known.isOff()).orElseGet(() -> RecorderStatus.isMissing(log));
+            if (recorder.isEmpty()) {
+                recorderUnknown = log.warnings().stream().findFirst();
+            }
             RecorderHold.of(log, now).ifPresent(open::add);
         } catch (Problem unreadable) {
             recorderUnknown = Optional.of(unreadable);

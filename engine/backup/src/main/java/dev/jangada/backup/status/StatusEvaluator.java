@@ -251,10 +251,15 @@ final class StatusEvaluator {
                 .ifPresent(volumes -> findings.addAll(
                         VolumeFindings.of(volumes, backups.time().now(), order.next())));
         findings.addAll(DrillFindings.of(backups.drills(), backups.time().now(), order.next()));
-        if (backups.layers().isRecorderExpected() && backups.recorder().isEmpty()) {
+        if (backups.recorderUnknown().isPresent()) {
+            Problem why = backups.recorderUnknown().get();
+            if (why.exitCode() == ExitCode.CORRUPT) {
+                add(FindingType.CHANGES_LOG_DAMAGED, why);
+            }
+            add(FindingType.RECORDER_UNKNOWN, why);
+        } else if (backups.layers().isRecorderExpected() && backups.recorder().isEmpty()) {
             add(FindingType.RECORDER_MISSING, order.next().line("jangada", "schedule", "remove", "--continuous"));
         }
-        backups.recorderUnknown().ifPresent(why -> add(FindingType.RECORDER_UNKNOWN, why));
         backups.listed()
                 .clusterChange()
                 .ifPresent(change -> add(

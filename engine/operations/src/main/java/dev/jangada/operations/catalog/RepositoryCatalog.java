@@ -153,6 +153,13 @@ public final class RepositoryCatalog {
         return recordedClusters().contains(cluster) ? RecorderHold.of(log(cluster), now) : Optional.empty();
     }
 
+    /** See {@link ChangeLog#requireNoHiddenMoments}; for one cluster or for all. */
+    public void requireNoHiddenMoments(Optional<String> cluster) {
+        recordedClusters().stream()
+                .filter(name -> isOf(cluster, name))
+                .forEach(name -> log(name).requireNoHiddenMoments());
+    }
+
     private ChangeLog log(String cluster) {
         return logs.computeIfAbsent(cluster, _ -> ChangeLog.open(repository, cluster));
     }

@@ -133,7 +133,7 @@ public final class ForgetBackups {
      * Decides what to remove.
      *
      * @param repository open; the caller closes it after {@link #run}
-     * @throws Problem if there are neither IDs nor rules, an ID is unknown, or a named backup must stay
+     * @throws Problem if there are neither IDs nor rules, an ID is unknown, a named backup must stay, or the index must be repaired to tell what recorded moments need
      */
     public static ForgetBackups plan(Cluster cluster, Repository repository, Request request) {
         var forget = new ForgetBackups(cluster, repository, request);
@@ -153,6 +153,7 @@ public final class ForgetBackups {
             }
         }
         whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
+        catalog.requireNoHiddenMoments(whose);
         if (request.scope().includes(DataKind.BACKUPS)) {
             backups = new BackupForgetter(repository).plan(policy, whose, now, request.staying());
         }
@@ -167,6 +168,7 @@ public final class ForgetBackups {
             findVolume(id, own).ifPresentOrElse(namedVolumes::add, () -> namedBackups.add(findBackup(id, own)));
         }
         whose = own;
+        catalog.requireNoHiddenMoments(whose);
         backups = new BackupForgetter(repository).plan(namedBackups, request.force(), now);
         volumes = planVolumes(forgetter -> forgetter.plan(namedBackups, namedVolumes, request.force()));
     }

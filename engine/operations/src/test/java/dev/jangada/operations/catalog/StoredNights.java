@@ -261,6 +261,14 @@ public final class StoredNights implements AutoCloseable {
                 lastNight);
     }
 
+    /** Moves the recorded changes into a snapshot. The second fold deletes their recent files. */
+    public void fold() {
+        ChangeWriter writer = ChangeWriter.open(repository, CLUSTER, directory.resolve("spool"), 1 << 20);
+        for (int i = 0; i < 2; i++) {
+            var _ = writer.fold(cluster.clock().instant(), TOOL);
+        }
+    }
+
     private static void record(ChangeWriter writer, int firstNight, int lastNight) {
         for (int night = firstNight; night <= lastNight; night++) {
             byte[] key = ("/registry/configmaps/shop/" + night).getBytes(StandardCharsets.UTF_8);
