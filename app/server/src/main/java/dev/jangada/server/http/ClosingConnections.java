@@ -1,12 +1,17 @@
 package dev.jangada.server.http;
 
 import java.nio.channels.SelectionKey;
+import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.reactor.IOSession;
 import org.apache.hc.core5.reactor.IOSessionListener;
 
 /**
- * Lets a TLS connection time out that the server has ended and the client keeps open. After HTTP/2 headers that are too large, the library
- * still asks whether it can write. That occupies a processor, and counts as activity.
+ * Finishes a TLS connection that one side has ended. The library can write nothing more to it, but does not always close it:
+ *
+ * <ul>
+ *   <li>After HTTP/2 headers that are too large, it still asks whether it can write. That occupies a processor, and prevents the timeout.
+ *   <li>After the client has ended, it keeps the connection for the answers in progress, which for a watch can take hours.
+ * </ul>
  */
 final class ClosingConnections implements IOSessionListener {
 
@@ -14,6 +19,7 @@ final class ClosingConnections implements IOSessionListener {
     public void outputReady(IOSession session) {
         if (session.getStatus() == IOSession.Status.CLOSING) {
             // The TLS layer still sends what it has buffered.
+            session.close(CloseMode.GRACEFUL);
             session.clearEvent(SelectionKey.OP_WRITE);
         }
     }
