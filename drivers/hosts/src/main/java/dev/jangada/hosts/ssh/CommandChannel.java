@@ -29,21 +29,36 @@ final class CommandChannel extends ChannelExec {
 
     private final AtomicBoolean isEnding = new AtomicBoolean();
     private final CloseFuture unused = new DefaultCloseFuture("writes", null);
+    private volatile IoWriteFuture lastWrite = AbstractIoWriteFuture.fulfilled("nothing", true);
 
     private CommandChannel(String command) {
         super(command, StandardCharsets.UTF_8, null, Map.of());
     }
 
     /** A new channel of a connection, which is not open yet. */
-    static ChannelExec create(HostSession session, String command) throws IOException {
+    static CommandChannel create(HostSession session, String command) throws IOException {
         var channel = new CommandChannel(command);
         session.getService(ConnectionService.class).registerChannel(channel);
         return channel;
     }
 
+    /**
+     * Sends input, and waits until the input before it has been written to the socket. The library queues as many packets as the host's window
+     * allows. That can be millions of small ones, behind which keepalives wait until the connection is given up.
+     */
+    void send(byte[] bytes, int count) throws IOException {
+        IoWriteFuture previous = lastWrite;
+        getInvertedIn().write(bytes, 0, count);
+        // The rest of the input may depend on the command's answer.
+        getInvertedIn().flush();
+        previous.await();
+    }
+
     @Override
     public IoWriteFuture writePacket(Buffer buffer) throws IOException {
-        return unlessEnding(_ -> super.writePacket(buffer));
+        IoWriteFuture write = unlessEnding(_ -> super.writePacket(buffer));
+        lastWrite = write;
+        return write;
     }
 
     @Override

@@ -23,7 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.common.util.io.IoUtils;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +48,7 @@ final class RemoteProcess {
     private final SshTarget target;
     private final Command command;
     private final SudoDialog dialog;
-    private final ChannelExec channel;
+    private final CommandChannel channel;
     private final Greeting beforeOutput;
     private final Greeting beforeErrors;
     private final Tail errors = new Tail();
@@ -58,7 +57,7 @@ final class RemoteProcess {
     private volatile boolean isTooSlow;
     private volatile boolean hasGivenUp;
 
-    private RemoteProcess(SshTarget target, Command command, SudoDialog dialog, ChannelExec channel, String mark) {
+    private RemoteProcess(SshTarget target, Command command, SudoDialog dialog, CommandChannel channel, String mark) {
         this.target = target;
         this.command = command;
         this.dialog = dialog;
@@ -77,7 +76,7 @@ final class RemoteProcess {
             HostSession session, Command command, List<String> words, SudoDialog dialog, OutputStream output) {
         SshTarget target = session.target();
         String mark = "begins-" + UUID.randomUUID() + ":";
-        ChannelExec channel;
+        CommandChannel channel;
         try {
             channel = CommandChannel.create(session, LoginShell.line(words, mark));
             channel.open().verify(OPENING);
@@ -206,9 +205,7 @@ final class RemoteProcess {
     /** Returns false if the command takes no more input. It may end without reading all; its exit code tells whether it failed. */
     private boolean send(byte[] bytes, int count) {
         try {
-            channel.getInvertedIn().write(bytes, 0, count);
-            // The rest of the input may depend on the command's answer.
-            channel.getInvertedIn().flush();
+            channel.send(bytes, count);
             return true;
         } catch (IOException ended) {
             return false;

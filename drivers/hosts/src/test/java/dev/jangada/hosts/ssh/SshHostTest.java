@@ -297,10 +297,9 @@ class SshHostTest extends ConnectedHostContract {
         assertThat(host.output("env", path, "sh", "-c", line)).isEqualTo("a b|it's $HOME|");
     }
 
-    /** sshd ends the whole connection if it gets a message for a channel that both sides have closed. */
-    @Test
-    void inputForCommandsThatHaveEndedKeepsTheConnection() {
-        Command.Input endless = () -> new InputStream() {
+    /** Input without an end, of which each byte becomes a packet. */
+    private static InputStream singleBytes() {
+        return new InputStream() {
             @Override
             public int read() {
                 return 0;
@@ -311,11 +310,28 @@ class SshHostTest extends ConnectedHostContract {
                 return 1;
             }
         };
+    }
 
+    /** Keepalives and the close message wait behind all packets that are queued. */
+    @Test
+    void inputThatComesFasterThanItIsSentKeepsTheConnection() {
+        Command command = Command.of("sleep", "4").withInput(SshHostTest::singleBytes);
+
+        Workers.forEach(
+                List.of(command, command),
+                2,
+                each -> assertThat(host.run(each).exit()).isZero());
+
+        assertThat(host.output("echo", "still there")).isEqualTo("still there");
+    }
+
+    /** sshd ends the whole connection if it gets a message for a channel that both sides have closed. */
+    @Test
+    void inputForCommandsThatHaveEndedKeepsTheConnection() {
         Workers.forEach(
                 IntStream.range(0, 200).boxed().toList(),
                 4,
-                _ -> assertThat(host.run(new Command(List.of("true"), endless, Duration.ofMinutes(1)))
+                _ -> assertThat(host.run(new Command(List.of("true"), SshHostTest::singleBytes, Duration.ofMinutes(1)))
                                 .exit())
                         .as(server::log)
                         .isZero());
