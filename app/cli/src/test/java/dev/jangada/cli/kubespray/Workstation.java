@@ -88,10 +88,10 @@ final class Workstation {
         Path passphrase =
                 Files.writeString(file("repository-password"), UUID.randomUUID().toString());
         Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
-        replace(
-                "jangada.yaml",
-                "\nrepository:\n",
-                "\nrepository:\n  url: backups\n  passwordFile: repository-password\n");
+        Files.writeString(
+                file("jangada.yaml"),
+                "repository:\n  url: backups\n  passwordFile: repository-password\n",
+                StandardOpenOption.APPEND);
     }
 
     /** Edits a file in the cluster's directory. */
