@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.jangada.concurrent.Workers;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.SftpHost;
 import dev.jangada.lab.StorageServer;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.Backend;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.Payload;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.play.Play;
 import dev.jangada.repository.play.Scenario;
@@ -18,11 +24,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers whose disk is full. */
 @Tag("lab")
@@ -105,6 +115,34 @@ class RemoteDiskFullTest {
                     .satisfies(problem("nested-disk-full"));
         }
         mustBeIntact(1);
+    }
+
+    /** Each of the packs fits, and so do all of them, but only with the space of the outer repository. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nestedPacksThatAreWrittenTogetherLeaveRoomForTheOuterRepository(boolean isSftp) throws IOException {
+        int packs = 8;
+        Payload content = Payload.of(new byte[(ROOM - ROOM / 40) / packs]);
+        var refusals = new ConcurrentLinkedQueue<Problem>();
+        Files.createDirectories(place);
+        try (SftpHost nas = SftpHost.start();
+                Backend outer = location(
+                                isSftp ? nas.url(place) : place.toString(),
+                                Map.of("HOME", nas.home().toString()))
+                        .connect()) {
+            Backend nested = outer.nested(Handle.OWN_KEY_DIRECTORY);
+            var _ = outer.create(Handle.CONFIG, Payload.of(new byte[1]));
+            Workers.forEach(IntStream.range(0, packs).boxed().toList(), packs, i -> {
+                try {
+                    nested.save(Handle.of(FileKind.PACK, i.toString().repeat(64)), content);
+                } catch (Problem problem) {
+                    refusals.add(problem);
+                }
+            });
+        }
+
+        assertThat(Files.getFileStore(disk).getUsableSpace()).isBetween(ROOM / 20L, ROOM - content.length());
+        assertThat(refusals).isNotEmpty().allSatisfy(problem("nested-disk-full"));
     }
 
     @Test

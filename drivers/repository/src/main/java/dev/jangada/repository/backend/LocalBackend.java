@@ -58,6 +58,8 @@ public final class LocalBackend implements Backend {
     /** The repository that contains this one. It decides whether the disk is mounted, and what the group may do. */
     private final @Nullable LocalBackend outer;
 
+    private final PacksInProgress nestedPacks = new PacksInProgress();
+
     /** Whether the file {@code config} was seen here, so that its absence means that the repository has gone away. */
     private volatile boolean isOpened;
 
@@ -88,8 +90,11 @@ public final class LocalBackend implements Backend {
         }
         if (outer != null && handle.kind() == FileKind.PACK) {
             File disk = outer.root.toFile();
-            DiskReserve.requireSpaceForOuter(
-                    location(), disk.getTotalSpace(), disk.getUsableSpace() - payload.length());
+            outer.nestedPacks.during(payload, bytes -> {
+                DiskReserve.requireSpaceForOuter(location(), disk.getTotalSpace(), disk.getUsableSpace() - bytes);
+                write(handle, payload, false);
+            });
+            return;
         }
         write(handle, payload, false);
     }

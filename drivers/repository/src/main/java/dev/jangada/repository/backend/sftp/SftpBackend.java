@@ -9,6 +9,7 @@ import dev.jangada.repository.backend.DiskReserve;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.backend.PacksInProgress;
 import dev.jangada.repository.backend.Payload;
 import dev.jangada.repository.backend.TemporaryName;
 import dev.jangada.repository.backend.TruncatedFileException;
@@ -60,6 +61,7 @@ public final class SftpBackend implements Backend {
     /** The repository that contains this one. */
     private final @Nullable SftpBackend outer;
 
+    private final PacksInProgress nestedPacks = new PacksInProgress();
     private final AtomicBoolean isReserveChecked = new AtomicBoolean();
 
     /** Whether the file {@code config} was seen here, so that its absence means that the repository has gone away. */
@@ -100,9 +102,14 @@ public final class SftpBackend implements Backend {
         }
         SftpFiles files = server.files();
         if (outer != null && handle.kind() == FileKind.PACK) {
-            files.disk(outer.location.path())
-                    .ifPresent(disk ->
-                            DiskReserve.requireSpaceForOuter(location(), disk.total(), disk.free() - payload.length()));
+            String outerPath = outer.location.path();
+            outer.nestedPacks.during(payload, bytes -> {
+                files.disk(outerPath)
+                        .ifPresent(disk ->
+                                DiskReserve.requireSpaceForOuter(location(), disk.total(), disk.free() - bytes));
+                write(files, handle, payload, false);
+            });
+            return;
         }
         try {
             write(files, handle, payload, false);
