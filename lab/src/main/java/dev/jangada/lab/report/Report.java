@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -27,7 +28,7 @@ record Report(Path file, String className, double seconds, List<String> classPat
      * One execution of a test.
      *
      * @param name the method with its parameters and the number of the execution; empty for the class as a whole
-     * @param reason why it was skipped
+     * @param reason why it was skipped, or the stack trace of its failure
      */
     record Case(String className, String name, Result result, String reason) {
 
@@ -78,10 +79,14 @@ record Report(Path file, String className, double seconds, List<String> classPat
     private static Case caseOf(Element test) {
         String className = test.getAttribute("classname");
         String name = test.getAttribute("name");
-        if (Stream.concat(elements(test, "failure"), elements(test, "error"))
-                .findAny()
-                .isPresent()) {
-            return new Case(className, name, Result.FAILED, "");
+        Optional<Element> failure = Stream.concat(elements(test, "failure"), elements(test, "error"))
+                .findFirst();
+        if (failure.isPresent()) {
+            return new Case(
+                    className,
+                    name,
+                    Result.FAILED,
+                    failure.get().getTextContent().strip());
         }
         return elements(test, "skipped")
                 .findFirst()

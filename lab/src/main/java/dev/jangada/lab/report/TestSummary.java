@@ -39,6 +39,8 @@ public final class TestSummary {
     }
 
     private static final int MAX_SLOW_CLASSES = 30;
+    private static final int MAX_EXPLAINED_FAILURES = 5;
+    private static final int MAX_LINES_OF_FAILURE = 60;
 
     private final Scope scope;
     private final boolean root;
@@ -169,6 +171,10 @@ public final class TestSummary {
                     .forEach(report ->
                             lines.add(String.format(Locale.ROOT, "%8.1f  %s", report.seconds(), report.className())));
         }
+        // The output of the test is far above, or was cut from a long log.
+        cases().filter(test -> test.result() == Result.FAILED && !test.reason().isEmpty())
+                .limit(MAX_EXPLAINED_FAILURES)
+                .forEach(test -> lines.addAll(explanation(test)));
         if (!failures.isEmpty()) {
             lines.add("Failed:");
             failures.forEach(failure -> lines.add("  " + failure));
@@ -180,6 +186,20 @@ public final class TestSummary {
         lines.add(cases().filter(test -> test.result() == Result.PASSED).count() + " passed, " + failures.size()
                 + " failed");
         return lines;
+    }
+
+    /** The last lines of a failure, which follow any output that it quotes, with only the stack frames of this project. */
+    private static List<String> explanation(Case test) {
+        List<String> trace = test.reason()
+                .lines()
+                .filter(line -> !line.isBlank() && (!line.startsWith("\tat ") || line.startsWith("\tat dev.jangada.")))
+                .toList();
+        return Stream.concat(
+                        Stream.of("Why " + test.id() + " failed:"),
+                        trace.stream()
+                                .skip(Math.max(0, trace.size() - MAX_LINES_OF_FAILURE))
+                                .map(line -> "  " + line))
+                .toList();
     }
 
     private Stream<Case> cases() {

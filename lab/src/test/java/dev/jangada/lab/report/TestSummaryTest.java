@@ -83,6 +83,24 @@ final class TestSummaryTest {
     }
 
     @Test
+    void aFailureIsExplained() throws IOException {
+        report("", """
+                <testcase name='wrong'><failure>expected: 0
+
+                 but was: 3
+                \tat java.base/java.lang.Thread.run(Thread.java:1)
+                \tat dev.jangada.BTest.wrong(BTest.java:7)</failure></testcase>""");
+
+        assertThat(summary(Scope.SHORT, true, test("wrong")))
+                .startsWith(
+                        "Why a.BTest.wrong failed:",
+                        "  expected: 0",
+                        "   but was: 3",
+                        "  \tat dev.jangada.BTest.wrong(BTest.java:7)",
+                        "Failed:");
+    }
+
+    @Test
     void aTestOfAShardMustRun() throws IOException {
         report("", "<testcase name='matrix'/>");
 
@@ -107,6 +125,6 @@ final class TestSummaryTest {
                         Set.of()))
                 .isNotEmpty()
                 .allMatch(test -> test.tags().contains("lab") && test.isLong());
-        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(5).noneMatch(TestMethod::isLong);
+        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(6).noneMatch(TestMethod::isLong);
     }
 }
