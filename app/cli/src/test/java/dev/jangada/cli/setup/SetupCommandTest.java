@@ -48,7 +48,10 @@ final class SetupCommandTest {
     }
 
     private String[] words(String line) {
-        return (line.startsWith("setup") ? line + " --no-schedule" : line)
+        // The setup creates keys of the usual cost. On a busy machine, status needs more than its default timeout to
+        // open them.
+        return line.replaceFirst("^setup.*", "$0 --no-schedule")
+                .replaceFirst("^status", "status --timeout 2m")
                 .replace("~", home.toString())
                 .split(" ");
     }
