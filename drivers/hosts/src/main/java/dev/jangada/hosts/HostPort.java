@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A port on loopback of this machine that leads to an address as a host reaches it, for servers that only the host can reach. Each
@@ -34,6 +36,7 @@ public final class HostPort implements AutoCloseable {
         """;
 
     private static final Duration LIMIT = Duration.ofHours(6);
+    private static final Duration ERROR_TIMEOUT = Duration.ofSeconds(10);
     private static final int WAITING = 50;
 
     private final ConnectedHost host;
@@ -42,7 +45,7 @@ public final class HostPort implements AutoCloseable {
     private final ServerSocket server;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
-    private volatile String lastError = "";
+    private volatile CompletableFuture<String> lastError = CompletableFuture.completedFuture("");
 
     private HostPort(ConnectedHost host, String address, int port, ServerSocket server) {
         this.host = host;
@@ -74,9 +77,15 @@ public final class HostPort implements AutoCloseable {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
-    /** The last error that the relay printed on the host, such as "Connection refused"; empty if there was none. */
+    /**
+     * The error that the last relay printed on the host, such as "Connection refused"; empty if there was none. Waits for that relay to end,
+     * which is a moment after its connection has.
+     */
     public Optional<String> lastError() {
-        return Optional.of(lastError).filter(error -> !error.isEmpty());
+        return Optional.of(lastError
+                        .completeOnTimeout("", ERROR_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .join())
+                .filter(error -> !error.isEmpty());
     }
 
     private void accept() {
@@ -84,17 +93,20 @@ public final class HostPort implements AutoCloseable {
             try {
                 Socket connection = server.accept();
                 connections.add(connection);
-                Thread.ofVirtual().name("connection to " + host.name()).start(() -> pass(connection));
+                var error = new CompletableFuture<String>();
+                lastError = error;
+                Thread.ofVirtual().name("connection to " + host.name()).start(() -> error.complete(pass(connection)));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void pass(Socket connection) {
+    /** Returns the last error that the relay printed, if any. */
+    private String pass(Socket connection) {
         try (connection) {
             if (LocalConnection.isOfOther(connection)) {
-                return;
+                return "";
             }
             connection.setTcpNoDelay(true);
             var relay = new Command(
@@ -102,12 +114,10 @@ public final class HostPort implements AutoCloseable {
                     List.of("bash", "--norc", "-c", RELAY, "relay", address, Integer.toString(port)),
                     connection::getInputStream,
                     LIMIT);
-            CommandResult result = host.run(relay, connection.getOutputStream());
-            if (!result.lastError().isEmpty()) {
-                lastError = result.lastError();
-            }
+            return host.run(relay, connection.getOutputStream()).lastError();
         } catch (IOException | RuntimeException lost) {
             // The client sees the end of the connection, and knows what it was for.
+            return "";
         } finally {
             connections.remove(connection);
         }

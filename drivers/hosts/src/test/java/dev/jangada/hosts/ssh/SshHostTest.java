@@ -8,11 +8,13 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.ConnectedHostContract;
 import dev.jangada.hosts.Content;
+import dev.jangada.hosts.HostPort;
 import dev.jangada.hosts.SshCommand;
 import dev.jangada.hosts.SshEndpoint;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.lab.Parts;
+import dev.jangada.lab.Ports;
 import dev.jangada.lab.SshServer;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
@@ -295,6 +297,20 @@ class SshHostTest extends ConnectedHostContract {
         String line = new SshCommand(command.words(), true).asRoot("printf", "%s|", "a b", "it's $HOME");
         String path = "PATH=" + Parts.path("ssh").getParent() + ":" + System.getenv("PATH");
         assertThat(host.output("env", path, "sh", "-c", line)).isEqualTo("a b|it's $HOME|");
+    }
+
+    /** The local connection ends a moment before the command's result is known, so one attempt would often pass by chance. */
+    @Test
+    void aRelayThatCannotConnectSaysWhy() throws IOException {
+        int closed = Ports.free();
+        for (int attempt = 0; attempt < 20; attempt++) {
+            try (HostPort relay = HostPort.open(host, "127.0.0.1", closed);
+                    var socket =
+                            new Socket(relay.local().getAddress(), relay.local().getPort())) {
+                assertThat(socket.getInputStream().read()).isEqualTo(-1);
+                assertThat(relay.lastError()).get().asString().contains("Connection refused");
+            }
+        }
     }
 
     /** Input without an end, of which each byte becomes a packet. */
