@@ -26,6 +26,7 @@ public enum RepositoryMessage implements Message {
     LOCK_LOST_WHILE_SAVING,
     LOCK_LEFT,
     CHANGED_MEANWHILE,
+    LISTING_INCOMPLETE,
     NOT_ALLOWED,
     NO_REMOVAL_LOCALLY,
     READ_ONLY,

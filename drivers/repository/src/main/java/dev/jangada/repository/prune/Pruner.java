@@ -87,6 +87,10 @@ public final class Pruner {
      */
     public PrunePlan plan(PruneOptions options) {
         Collection<Snapshot> snapshots = new Snapshots(files).all().values();
+        if (snapshots.isEmpty() && !index.packs().isEmpty()) {
+            // Some servers list a directory that they cannot read as empty.
+            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.LISTING_INCOMPLETE, backend.location());
+        }
         used.addBelow(snapshots.stream().map(Snapshot::tree).toList());
         return new PrunePlanner(backend, index, used, options).plan();
     }

@@ -17,6 +17,8 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.play.FileTree;
 import dev.jangada.repository.play.Play;
 import dev.jangada.repository.write.WriteSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +60,18 @@ class PruneFailureTest {
         try (Repository repository = Play.open(directory)) {
             CheckReport report = repository.check(PackSelection.all());
             assertThat(report.findings()).as("packs that no index names").isEmpty();
+        }
+    }
+
+    @Test
+    void anEmptyListingOfSnapshotsDeletesNothing() throws IOException {
+        write(0, 60);
+        Path away = Files.move(directory.resolve("snapshots"), directory.resolve("away"));
+        try (Repository repository = Play.open(directory)) {
+            assertThatThrownBy(() -> repository.prune(PruneOptions.DEFAULT, _ -> true))
+                    .isInstanceOf(Problem.class);
+            Files.move(away, directory.resolve("snapshots"));
+            assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
         }
     }
 
