@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code status} and {@code backup forget --dry-run} on a {@link NightsRepository} with another build, whose launcher is in the environment
- * variable {@code JANGADA_BASELINE}. The two builds take turns, each with a filled cache of its own.
+ * Compares {@code status}, {@code backup forget --dry-run} and a scheduled run on a {@link NightsRepository} with another build, whose launcher is in the environment
+ * variable {@code JANGADA_BASELINE}. The two builds take turns, each with its own copy of the repository and a filled cache.
  */
 final class NightsBench {
 
@@ -23,22 +23,30 @@ final class NightsBench {
         NightsRepository repository = NightsRepository.of(nights, volumes, jangada);
         Path folder = Files.createTempDirectory(scratch, "nights-");
         try (ControlPlane cluster = ControlPlane.start(options -> options.withoutControllerManager())) {
-            RepositoryCommands ours = repository.commands(jangada, folder.resolve("ours"));
-            RepositoryCommands theirs = repository.commands(baseline, folder.resolve("theirs"));
+            RepositoryCommands ours = repository.copyFor(jangada, folder.resolve("ours"));
+            RepositoryCommands theirs = repository.copyFor(baseline, folder.resolve("theirs"));
             restore(ours, cluster, folder);
             // The repository may have been made long ago.
             String settings = Files.writeString(folder.resolve("jangada.yaml"), """
-                    cluster: {name: %s, kubeconfig: "%s"}
+                    cluster: {name: %s, kubeconfig: "%s", etcd: {endpoints: ["%s"]}}
                     volumes: true
                     schedule: {maxAge: 500w}
-                    retention: {keepDaily: 7, keepWeekly: 4, keepMonthly: 12}
-                    """.formatted(
-                                    RepositoryCommands.CLUSTER, cluster.kubeconfig()))
+                    retention: {keepLast: %d}
+                            """.formatted(
+                                    RepositoryCommands.CLUSTER,
+                                    cluster.kubeconfig(),
+                                    cluster.etcd().endpoint(),
+                                    nights))
                     .toString();
             System.out.println(
                     "| " + nights + " backups, each with " + volumes + " volumes | this build | baseline | ratio |");
             System.out.println("|---|---|---|---|");
-            for (String command : List.of("status --timeout 600s", "backup forget --dry-run")) {
+            // The first run, which is not timed, prunes and records the snapshots. Each later one removes the oldest
+            // night.
+            for (String command : List.of(
+                    "schedule run",
+                    "status --timeout 600s",
+                    "backup forget --dry-run --keep-daily 7 --keep-weekly 4 --keep-monthly 12")) {
                 compare(command, settings, ours, theirs);
             }
         } finally {

@@ -71,8 +71,14 @@ record NightsRepository(Path folder) {
         return kept;
     }
 
-    /** Commands about it. */
-    RepositoryCommands commands(Path jangada, Path scratch) {
+    /** Commands about a copy of it, which they may change. */
+    RepositoryCommands copyFor(Path jangada, Path scratch) throws IOException {
+        Path copy = Files.createDirectories(scratch).resolve("repository");
+        var _ = Run.of(List.of("cp", "-a", repository().toString(), copy.toString()), Map.of());
+        return new RepositoryCommands(jangada, copy, folder.resolve("password"), scratch);
+    }
+
+    private RepositoryCommands commands(Path jangada, Path scratch) {
         return new RepositoryCommands(jangada, repository(), folder.resolve("password"), scratch);
     }
 

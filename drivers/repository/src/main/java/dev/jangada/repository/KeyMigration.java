@@ -7,6 +7,8 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.copy.CopiedSnapshot;
+import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.documents.BulkDeletion;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
@@ -14,6 +16,7 @@ import dev.jangada.repository.lock.LockInfo;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.read.Snapshots;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /**
  * Gives the nested repository a key of its own: it copies the snapshots to the other directory, reads them back, switches with one file, and only then
@@ -132,15 +136,23 @@ public final class KeyMigration {
      * @throws Problem if a snapshot is damaged, or another client holds a conflicting lock
      */
     public void move(Listener listener) {
+        try (var _ = outer.listingTwice()) {
+            moveAll(listener);
+        }
+    }
+
+    private void moveAll(Listener listener) {
         State state = nesting.shared().state();
         if (state == State.IN_USE) {
+            RecordOfSnapshots record = outer.nested().orElseThrow().record();
+            var _ = record.requireComplete();
             nesting.own().prepare();
             try (RepositoryLock lock = source.locks().lockShared()) {
                 copyAndVerify(listener);
                 lock.ensureHeld();
             }
             try (RepositoryLock lock = source.locks().lockExclusive()) {
-                if (!movedSnapshots.equals(Set.copyOf(nesting.shared().data(FileKind.SNAPSHOT)))
+                if (!movedSnapshots.equals(record.requireComplete())
                         || !target.snapshots().ids().containsAll(copies)) {
                     copyAndVerify(listener);
                 }
@@ -148,8 +160,11 @@ public final class KeyMigration {
                 if (isTargetUnused()) {
                     dropWhatTheSourceLacks();
                 }
-                nesting.switchToOwnKey(outer.keys().current());
-                nested.use(nesting.own());
+                // The record follows the directory that is in use, where the snapshots have other IDs.
+                record.remove(
+                        record.requireComplete(),
+                        () -> nesting.switchToOwnKey(outer.keys().current()));
+                nested.use(nesting.own()).record().tidy(copies, true);
             }
         }
         nested.create(true);
@@ -197,8 +212,8 @@ public final class KeyMigration {
         repairUnusedTarget();
         // A check makes the next copy avoid the packs that it has found damaged.
         for (int attempt = 0; attempt < 2; attempt++) {
-            copy(snapshots, listener);
-            if (verify(listener)) {
+            Set<Id> copied = copy(snapshots, listener);
+            if (verify(listener) && copied.containsAll(snapshots)) {
                 movedSnapshots.addAll(snapshots);
                 return;
             }
@@ -212,15 +227,17 @@ public final class KeyMigration {
         if (!nesting.own().list(FileKind.PACK).isEmpty() && isTargetUnused()) {
             target.locks().unlock(true);
             target.repairIndex(false);
-            var _ = new Snapshots(new EncryptedFiles(
-                            nesting.own().backend(), nesting.own().unlocked().key()))
+            var uncached = new EncryptedFiles(
+                    nesting.own().backend(), nesting.own().unlocked().key());
+            var _ = new Snapshots(uncached, target.record())
                     .all((id, _) -> target.files().backend().remove(Handle.of(FileKind.SNAPSHOT, id.toString())));
         }
     }
 
-    private void copy(List<Id> snapshots, Listener listener) {
+    /** Returns the snapshots of the source that the target has. */
+    private Set<Id> copy(List<Id> snapshots, Listener listener) {
         var damaged = new LinkedHashMap<Id, Problem>();
-        var _ = new RepositoryPair(source, target)
+        CopyResult result = new RepositoryPair(source, target)
                 .copyLocked(snapshots, copied -> copies.add(copied.copy()), damaged::put, listener::copied);
         if (!damaged.isEmpty()) {
             Problem first = damaged.firstEntry().getValue();
@@ -232,6 +249,7 @@ public final class KeyMigration {
                     damaged.size(),
                     first);
         }
+        return result.snapshots().stream().map(CopiedSnapshot::source).collect(Collectors.toSet());
     }
 
     private boolean verify(Listener listener) {
@@ -248,6 +266,12 @@ public final class KeyMigration {
      * Deletes the data with the old key, after {@link #move}. {@link Repository#nestedProblems} reports what the store retains.
      */
     public void deleteOld() {
+        try (var _ = outer.listingTwice()) {
+            deleteMoved();
+        }
+    }
+
+    private void deleteMoved() {
         if (nesting.shared().state() != State.MOVED
                 || !movedSnapshots.containsAll(nesting.shared().data(FileKind.SNAPSHOT))) {
             return;

@@ -11,6 +11,7 @@ import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.lock.Locks;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
@@ -18,12 +19,14 @@ import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
 import dev.jangada.repository.prune.Pruner;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.repair.IndexRepairer;
 import dev.jangada.repository.write.WriteSettings;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,17 +37,24 @@ import java.util.function.Predicate;
  *
  * @param direct its files without the cache, because an intact cached copy would hide a corrupt file
  * @param cached its files, through the cache
+ * @param record the snapshots that must exist
  * @param index its index, dropped after changes
  * @param writing how packs are written
  */
-record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, LazyIndex index, WriteSettings writing) {
+record Maintenance(
+        EncryptedFiles direct,
+        EncryptedFiles cached,
+        Locks locks,
+        RecordOfSnapshots record,
+        LazyIndex index,
+        WriteSettings writing) {
 
     CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
         Optional<RepositoryLock> lock = locks.lockSharedIfPermitted();
         try {
             Set<Id> suspects = index.suspects();
             CheckReport report = new Checker(direct, progress)
-                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough);
+                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough, record.recorded());
             index.checked(report.damagedPacks());
             lock.ifPresent(RepositoryLock::ensureHeld);
             lock.ifPresent(RepositoryLock::close);
@@ -57,7 +67,8 @@ record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, La
     IndexRepair repairIndex(boolean askEveryPack) {
         RepositoryLock lock = locks.lockExclusive(FileKind.INDEX);
         IndexRepair repair;
-        try (lock) {
+        try (lock;
+                var _ = direct.backend().listingTwice()) {
             repair = new IndexRepairer(lock.fence(direct), lock).run(askEveryPack);
         } finally {
             index.clear();
@@ -76,8 +87,11 @@ record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, La
                 RepositoryLock lock = locks.lockExclusive(FileKind.SNAPSHOT);
                 try (lock) {
                     lock.ensureHeld();
-                    requireAll(staying);
-                    left.forEach(this::forget);
+                    Set<Id> existing = requireAll(staying);
+                    if (!left.isEmpty()) {
+                        record.tidy(existing, false);
+                    }
+                    record.remove(left, () -> left.forEach(this::forget));
                 }
                 return lock.deletionProblem();
             } catch (Problem e) {
@@ -85,42 +99,56 @@ record Maintenance(EncryptedFiles direct, EncryptedFiles cached, Locks locks, La
                     throw e;
                 }
                 requireAll(staying);
-                forget(left.remove());
+                Id first = left.remove();
+                record.remove(List.of(first), () -> forget(first));
             }
         }
     }
 
-    private void requireAll(Collection<Id> staying) {
-        if (staying.isEmpty()) {
-            return;
-        }
-        var there = new HashSet<String>();
-        cached.backend().list(FileKind.SNAPSHOT, (name, size) -> there.add(name));
-        staying.stream()
-                .filter(id -> !there.contains(id.toString()))
-                .findFirst()
-                .ifPresent(gone -> {
-                    throw new Problem(
-                            ExitCode.REFUSED,
-                            RepositoryMessage.CHANGED_MEANWHILE,
-                            cached.backend().location(),
-                            gone.brief());
-                });
+    /** Returns the IDs of all snapshots. */
+    private Set<Id> requireAll(Collection<Id> staying) {
+        Set<Id> there = cached.sizes(FileKind.SNAPSHOT, staying).keySet();
+        staying.stream().filter(id -> !there.contains(id)).findFirst().ifPresent(gone -> {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    RepositoryMessage.CHANGED_MEANWHILE,
+                    cached.backend().location(),
+                    gone.brief());
+        });
+        return there;
     }
 
     private void forget(Id snapshot) {
         cached.backend().remove(Handle.of(FileKind.SNAPSHOT, snapshot.toString()));
     }
 
+    /**
+     * See {@link Repository#putBack}. */
+    Set<Id> putBack(Set<Id> ids, PackSelection damaged) {
+        try (RepositoryLock lock = locks.lockShared()) {
+            Map<Id, Snapshot> wanted = record.snapshots(ids);
+            Set<Id> complete = new Checker(direct, CheckProgress.NONE)
+                    .completeTrees(wanted.values().stream().map(Snapshot::tree).toList(), damaged);
+            wanted.values().removeIf(snapshot -> !complete.contains(snapshot.tree()));
+            record.copy(wanted.keySet(), record.recording(lock.fence(cached), lock));
+            // Otherwise every reader would still look for the old files.
+            record.remove(wanted.keySet(), () -> {});
+            return wanted.keySet();
+        }
+    }
+
     Optional<PruneResult> prune(
             PruneOptions pruning, Set<Id> damaged, Predicate<PrunePlan> consent, Consumer<Set<Id>> protect) {
         RepositoryLock lock = locks.lockExclusive(FileKind.INDEX, FileKind.PACK);
         Optional<PruneResult> result;
-        try (lock) {
+        try (lock;
+                var _ = direct.backend().listingTwice()) {
+            Set<Id> snapshots = record.requireComplete();
             var pruner = new Pruner(lock.fence(cached), lock, damaged);
             try {
-                PrunePlan plan = pruner.plan(pruning);
+                PrunePlan plan = pruner.plan(snapshots, pruning);
                 result = consent.test(plan) ? Optional.of(pruner.run(plan, writing, protect)) : Optional.empty();
+                result.ifPresent(_ -> record.tidy(snapshots, true));
             } catch (Problem e) {
                 index.suspect(pruner.damagedPacks());
                 throw e;

@@ -62,7 +62,7 @@ final class NestedRepository {
     synchronized Repository use(NestedStorage storage) {
         boolean isOwn = storage instanceof OwnKeyStorage;
         if (open == null || isOwn != hasOwnKey) {
-            open = outer.below(storage);
+            open = outer.inUseBelow(storage);
             hasOwnKey = isOwn;
         }
         checkedAt = outer.clock().instant();

@@ -128,9 +128,17 @@ record Nesting(SharedKeyStorage shared, OwnKeyStorage own, BooleanSupplier isUse
         }
     }
 
-    private static void removeStaleKeys(NestedStorage storage) {
+    private void removeStaleKeys(NestedStorage storage) {
         try {
-            storage.staleKeys().forEach(id -> storage.backend().remove(Keys.handle(id)));
+            if (storage.staleKeys().isEmpty()) {
+                return;
+            }
+            try (var _ = shared.outer().listingTwice()) {
+                // Every repository has a key, so a listing without any proves nothing.
+                if (!Keys.ids(shared.outer()).isEmpty()) {
+                    storage.staleKeys().forEach(id -> storage.backend().remove(Keys.handle(id)));
+                }
+            }
         } catch (Problem e) {
             // Backups may run without the permission to delete; problems() reports the key.
             if (!BackendErrors.isPermissionDenied(e)) {

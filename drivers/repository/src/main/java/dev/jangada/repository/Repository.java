@@ -35,12 +35,16 @@ import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.read.ReadAheadBackend;
 import dev.jangada.repository.read.SnapshotTree;
 import dev.jangada.repository.read.Snapshots;
+import dev.jangada.repository.record.RecordFiles;
+import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.versions.OldVersions;
 import dev.jangada.repository.versions.Renewal;
 import dev.jangada.repository.versions.VersionedBucket;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -77,14 +81,42 @@ public final class Repository implements AutoCloseable {
     private final DamageLog damageLog;
     private final DamageLog.Scope scope;
     private final @Nullable Repository outer;
+    private final RecordOfSnapshots record;
+
+    /** The record of the nested repository; empty if this one has no record either. */
+    private final Optional<RecordFiles> nestedRecord;
+
     private final Writers writers;
     private final NestedRepository nested;
 
     /** What is closed with this repository. */
     private final Backend connection;
 
-    Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options) {
-        this(direct, opening, options, null, Set.of(), direct);
+    private Repository(Backend direct, UnlockedRepository opening, RepositoryOptions options) {
+        this(
+                direct,
+                opening,
+                options,
+                null,
+                Set.of(),
+                direct,
+                Optional.of(recordFiles(direct, opening, options, FileKind.RECORD)));
+    }
+
+    /** Opens a view of old versions, for which no record is valid. */
+    static Repository unrecorded(Backend view, UnlockedRepository opening, RepositoryOptions options) {
+        return new Repository(view, opening, options, null, Set.of(), view, Optional.empty());
+    }
+
+    /** A clone at another location has the same ID, and goes its own way. */
+    private static RecordFiles recordFiles(
+            Backend direct, UnlockedRepository opening, RepositoryOptions options, FileKind kind) {
+        String name = opening.configuration().id().substring(0, 8) + "-"
+                + Id.of(direct.location().getBytes(StandardCharsets.UTF_8)).brief();
+        return new RecordFiles(
+                new EncryptedFiles(direct, opening.key()),
+                kind,
+                options.records().map(directory -> directory.resolve(name)));
     }
 
     /** @param toldDamaged what a process without the outer repository was told of its damage log */
@@ -94,7 +126,8 @@ public final class Repository implements AutoCloseable {
             RepositoryOptions options,
             @Nullable Repository outer,
             Set<Id> toldDamaged,
-            Backend connection) {
+            Backend connection,
+            Optional<RecordFiles> recordFiles) {
         this.outer = outer;
 
         this.connection = connection;
@@ -111,14 +144,18 @@ public final class Repository implements AutoCloseable {
         this.nested = new NestedRepository(this, nesting);
         this.keys = new Keys(direct, nesting, opening, options);
         this.index = new LazyIndex(files());
+        this.record = new RecordOfSnapshots(recordFiles, files());
+        this.nestedRecord = recordFiles
+                .filter(_ -> outer == null)
+                .map(_ -> recordFiles(direct, opening, options, FileKind.VOLUME_RECORD));
         this.writers = new Writers(
-                direct,
                 files(),
+                record,
                 index,
                 opening.configuration(),
                 () -> Stream.concat(damageLog.read(scope).damage().packs().stream(), toldDamaged.stream()));
-        this.maintenance =
-                new Maintenance(new EncryptedFiles(direct, opening.key()), files(), locks(), index, options.writing());
+        this.maintenance = new Maintenance(
+                new EncryptedFiles(direct, opening.key()), files(), locks(), record, index, options.writing());
     }
 
     /**
@@ -159,7 +196,8 @@ public final class Repository implements AutoCloseable {
                     locking,
                     null,
                     access.damagedPacks(),
-                    retrying);
+                    retrying,
+                    Optional.empty());
             repository.requireSame();
             return repository;
         } catch (RuntimeException e) {
@@ -246,11 +284,14 @@ public final class Repository implements AutoCloseable {
      * @throws Problem if a file cannot be locked
      */
     public Renewal renewObjectLocks(Optional<Renewal> last) {
+        boolean hasLosses = Stream.concat(Stream.of(record), nestedRecord().stream())
+                .anyMatch(part -> !part.losses().isEmpty());
         return requireObjectLock()
                 .renew(
                         Stream.concat(nested().flatMap(Repository::bucket).stream(), formerNestedBucket().stream())
                                 .toList(),
-                        last);
+                        last,
+                        hasLosses);
     }
 
     /**
@@ -318,9 +359,65 @@ public final class Repository implements AutoCloseable {
         return nested.find();
     }
 
-    /** Opens the repository in a subdirectory. Makes no request. */
+    /** Opens a subdirectory that does not have the volume data, or not yet. Makes no request. */
     Repository below(NestedStorage storage) {
-        return new Repository(storage.backend(), storage.unlocked(), options, this, Set.of(), storage.backend());
+        return below(storage, Optional.empty());
+    }
+
+    /** Opens the subdirectory with the volume data. Makes no request. */
+    Repository inUseBelow(NestedStorage storage) {
+        return below(storage, nestedRecord);
+    }
+
+    private Repository below(NestedStorage storage, Optional<RecordFiles> files) {
+        return new Repository(storage.backend(), storage.unlocked(), options, this, Set.of(), storage.backend(), files);
+    }
+
+    /** Returns the record of the snapshots that must exist. */
+    public RecordOfSnapshots record() {
+        return record;
+    }
+
+    /** Returns the record of the {@link #nested} repository, even if that has vanished; empty if there is neither that nor a recorded snapshot. */
+    public Optional<RecordOfSnapshots> nestedRecord() {
+        return nested().map(Repository::record)
+                .or(() -> Optional.of(inUseBelow(nesting.shared()).record())
+                        .filter(gone -> !gone.recorded().isEmpty()));
+    }
+
+    /**
+     * Records that the snapshots which exist are all there should be, so that deletions continue. Takes a shared lock.
+     *
+     * @return what was accepted
+     */
+    public SnapshotLosses acceptLosses() {
+        requireSame();
+        try (var _ = locks().lockShared()) {
+            return record.accept();
+        }
+    }
+
+    /** The same for the {@link #nested} repository. */
+    public SnapshotLosses acceptNestedLosses() {
+        return nested().map(Repository::acceptLosses)
+                .or(() -> nestedRecord().map(RecordOfSnapshots::accept))
+                .orElse(SnapshotLosses.NONE);
+    }
+
+    /** Makes every listing twice until the result is closed, also in the nested repository. For work that deletes what it has not seen. */
+    public Backend.Scope listingTwice() {
+        return direct.listingTwice();
+    }
+
+    /**
+     * Writes vanished or damaged snapshots again from the {@link #record}, if their data is complete. Takes a shared lock.
+     *
+     *
+     * @return the old IDs of those that were put back; a damaged file stays until it is forgotten
+     */
+    public Set<Id> putBack(Set<Id> snapshots) {
+        requireSame();
+        return maintenance.putBack(snapshots, damageLog.read(scope).damage().packs()::contains);
     }
 
     private boolean hasRecordOfNested() {
@@ -404,7 +501,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the snapshots, to list and load them. */
     public Snapshots snapshots() {
-        return new Snapshots(files());
+        return new Snapshots(files(), record);
     }
 
     /**
@@ -637,7 +734,7 @@ public final class Repository implements AutoCloseable {
      *
      * @param consent receives the plan and decides whether to carry it out
      * @return the result; empty if the plan was rejected
-     * @throws Problem if this user may not delete packs, index files and locks; then nothing was changed
+     * @throws Problem if this user may not delete packs, index files and locks, or the {@link #record} shows a loss; then nothing was changed
      */
     public Optional<PruneResult> prune(PruneOptions pruning, Predicate<PrunePlan> consent) {
         requireSame();

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param newKeyCost the scrypt parameters of new key files
  * @param writing pack sizes, parallel uploads and memory for writing
  * @param objectLock how files in a bucket are locked; empty if they are not
+ * @param records a permanent directory for copies of the records of snapshots, which show that a storage was set back; empty for none
  */
 public record RepositoryOptions(
         Optional<Path> cache,
@@ -36,7 +37,8 @@ public record RepositoryOptions(
         LockWait lockWait,
         ScryptCost newKeyCost,
         WriteSettings writing,
-        Optional<UploadLock> objectLock) {
+        Optional<UploadLock> objectLock,
+        Optional<Path> records) {
 
     /** Returns the default options, without a cache and a lock registry. */
     public static RepositoryOptions defaults() {
@@ -50,6 +52,7 @@ public record RepositoryOptions(
                 LockWait.NONE,
                 ScryptCost.DEFAULT,
                 WriteSettings.DEFAULT,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -64,19 +67,30 @@ public record RepositoryOptions(
                 lockWait,
                 newKeyCost,
                 writing,
-                objectLock);
+                objectLock,
+                records);
     }
 
     /** Returns a copy with other scrypt parameters for new key files. */
     public RepositoryOptions withNewKeyCost(ScryptCost cost) {
         return new RepositoryOptions(
-                cache, retryPolicy, clock, identity, locks, lockRegistry, lockWait, cost, writing, objectLock);
+                cache, retryPolicy, clock, identity, locks, lockRegistry, lockWait, cost, writing, objectLock, records);
     }
 
     /** Returns a copy with other lock times. */
     public RepositoryOptions withLocks(LockTiming timing) {
         return new RepositoryOptions(
-                cache, retryPolicy, clock, identity, timing, lockRegistry, lockWait, newKeyCost, writing, objectLock);
+                cache,
+                retryPolicy,
+                clock,
+                identity,
+                timing,
+                lockRegistry,
+                lockWait,
+                newKeyCost,
+                writing,
+                objectLock,
+                records);
     }
 
     /** Returns a copy that recognises the locks of killed runs. */
@@ -91,37 +105,78 @@ public record RepositoryOptions(
                 lockWait,
                 newKeyCost,
                 writing,
-                objectLock);
+                objectLock,
+                records);
     }
 
     /** Returns a copy that waits for locks of other clients. */
     public RepositoryOptions withLockWait(LockWait wait) {
         return new RepositoryOptions(
-                cache, retryPolicy, clock, identity, locks, lockRegistry, wait, newKeyCost, writing, objectLock);
+                cache,
+                retryPolicy,
+                clock,
+                identity,
+                locks,
+                lockRegistry,
+                wait,
+                newKeyCost,
+                writing,
+                objectLock,
+                records);
     }
 
     /** Returns a copy with another host, user and process. */
     public RepositoryOptions withIdentity(ProcessIdentity other) {
         return new RepositoryOptions(
-                cache, retryPolicy, clock, other, locks, lockRegistry, lockWait, newKeyCost, writing, objectLock);
+                cache,
+                retryPolicy,
+                clock,
+                other,
+                locks,
+                lockRegistry,
+                lockWait,
+                newKeyCost,
+                writing,
+                objectLock,
+                records);
     }
 
     /** Returns a copy with another clock. */
     public RepositoryOptions withClock(Clock other) {
         return new RepositoryOptions(
-                cache, retryPolicy, other, identity, locks, lockRegistry, lockWait, newKeyCost, writing, objectLock);
+                cache,
+                retryPolicy,
+                other,
+                identity,
+                locks,
+                lockRegistry,
+                lockWait,
+                newKeyCost,
+                writing,
+                objectLock,
+                records);
     }
 
     /** Returns a copy with other write settings. */
     public RepositoryOptions withWriting(WriteSettings settings) {
         return new RepositoryOptions(
-                cache, retryPolicy, clock, identity, locks, lockRegistry, lockWait, newKeyCost, settings, objectLock);
+                cache,
+                retryPolicy,
+                clock,
+                identity,
+                locks,
+                lockRegistry,
+                lockWait,
+                newKeyCost,
+                settings,
+                objectLock,
+                records);
     }
 
     /** Returns a copy with other retry settings. */
     public RepositoryOptions withRetryPolicy(RetryPolicy other) {
         return new RepositoryOptions(
-                cache, other, clock, identity, locks, lockRegistry, lockWait, newKeyCost, writing, objectLock);
+                cache, other, clock, identity, locks, lockRegistry, lockWait, newKeyCost, writing, objectLock, records);
     }
 
     /** Returns a copy that locks the files in a bucket. */
@@ -136,6 +191,23 @@ public record RepositoryOptions(
                 lockWait,
                 newKeyCost,
                 writing,
-                Optional.of(lock));
+                Optional.of(lock),
+                records);
+    }
+
+    /** Returns a copy that remembers which snapshots each repository has had. */
+    public RepositoryOptions withRecords(Path directory) {
+        return new RepositoryOptions(
+                cache,
+                retryPolicy,
+                clock,
+                identity,
+                locks,
+                lockRegistry,
+                lockWait,
+                newKeyCost,
+                writing,
+                objectLock,
+                Optional.of(directory));
     }
 }

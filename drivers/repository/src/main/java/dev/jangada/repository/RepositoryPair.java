@@ -49,7 +49,7 @@ record RepositoryPair(Repository source, Repository target) {
         try (writing) {
             var copier = new SnapshotCopier(
                     source.files(),
-                    writing.fence(target.files()),
+                    target.writers().filesUnder(writing),
                     writing,
                     () -> target.writers().index(true),
                     target.writeSettings(),

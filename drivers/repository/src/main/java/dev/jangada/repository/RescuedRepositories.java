@@ -58,7 +58,7 @@ public final class RescuedRepositories implements AutoCloseable {
                             .map(one -> {
                                 List<Repository> views =
                                         history.storages(one.key(), one.configuration(), onPack).stream()
-                                                .map(storage -> new Repository(storage, one, options))
+                                                .map(storage -> Repository.unrecorded(storage, one, options))
                                                 .toList();
                                 return new Part(
                                         views.getFirst(),

@@ -1,6 +1,5 @@
 package dev.jangada.repository;
 
-import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.chunk.Chunker;
 import dev.jangada.repository.documents.EncryptedFiles;
@@ -9,6 +8,7 @@ import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.read.BlobReader;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.time.Duration;
@@ -24,8 +24,8 @@ final class Writers {
     /** A run of volume backups starts a writer for each volume, and lists the packs and index files only this often. */
     private static final Duration LISTING_AGE = Duration.ofMinutes(10);
 
-    private final Backend direct;
     private final EncryptedFiles files;
+    private final RecordOfSnapshots record;
     private final LazyIndex index;
     private final RepositoryConfig configuration;
     private final Supplier<Stream<Id>> damagedPacks;
@@ -33,12 +33,12 @@ final class Writers {
     private long listedAt;
 
     Writers(
-            Backend direct,
             EncryptedFiles files,
+            RecordOfSnapshots record,
             LazyIndex index,
             RepositoryConfig configuration,
             Supplier<Stream<Id>> damagedPacks) {
-        this.direct = direct;
+        this.record = record;
         this.files = files;
         this.index = index;
         this.configuration = configuration;
@@ -77,7 +77,7 @@ final class Writers {
     private SnapshotWriter writer(
             MasterIndex known, Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, Runnable release) {
         return new SnapshotWriter(
-                lock.fence(files),
+                filesUnder(lock),
                 known,
                 new Chunker.Factory(configuration.polynomial()),
                 new BlobReader(files.backend(), files.key(), known),
@@ -87,6 +87,11 @@ final class Writers {
                 parentTree);
     }
 
+    /** The files for a writer. Its snapshots are recorded when the lock is released. */
+    EncryptedFiles filesUnder(RepositoryLock lock) {
+        return record.recording(lock.fence(files), lock);
+    }
+
     /** @param listsPacks whether missing packs are looked for */
     MasterIndex index(boolean listsPacks) {
         MasterIndex fresh = index.reload();
@@ -94,7 +99,7 @@ final class Writers {
         if (listsPacks) {
             // Taken before the listing, because other writers of this process add to the index.
             var missing = new HashSet<>(fresh.packs());
-            direct.list(FileKind.PACK, (name, _) -> missing.remove(Id.parse(name)));
+            missing.removeAll(files.sizes(FileKind.PACK, missing).keySet());
             missing.forEach(fresh::distrust);
         }
         return fresh;

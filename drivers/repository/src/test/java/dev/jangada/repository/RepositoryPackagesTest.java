@@ -53,6 +53,7 @@ class RepositoryPackagesTest {
             "documents",
             "index",
             "lock",
+            "record",
             "read",
             "write",
             "copy"

@@ -1,6 +1,7 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
@@ -87,6 +88,10 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             text(result);
         }
         result.warnings().forEach(terminal::warn);
+        result.vanished().problem(words -> access.followUp(jangada, words)).ifPresent(problem -> {
+            terminal.warn(problem);
+            VanishedJson.put(json.putObject("vanished"), result.vanished());
+        });
         MissingVolumes missing = result.missing();
         missing.problem(result.outer().location()).ifPresent(terminal::warn);
         if (!missing.isEmpty()) {
@@ -107,6 +112,21 @@ final class RepositoryCheckCommand implements Callable<Integer> {
 
     /** The word "intact" must not come first if the volume data is damaged or missing. */
     private void text(CheckRepository.Result result) {
+        for (Backup backup : result.vanished().backups()) {
+            jangada.terminal()
+                    .say(
+                            RepositoryCommandMessage.BACKUP_VANISHED,
+                            backup.id().brief(),
+                            backup.cluster(),
+                            TimeFormat.text(backup.time()));
+        }
+        if (!result.vanished().isEmpty()
+                && result.outer().report().isIntact()
+                && result.volumes().stream().allMatch(part -> part.report().isIntact())) {
+            jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VANISHED);
+            jangada.terminal().out().flush();
+            return;
+        }
         if (result.outer().report().isIntact() && !result.isIntact()) {
             jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VOLUMES);
             jangada.terminal().out().flush();

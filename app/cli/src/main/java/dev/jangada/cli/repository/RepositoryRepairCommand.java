@@ -1,6 +1,7 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada repository repair}: rebuilds the index from the packs, and heals damaged data from the copies. */
+/** {@code jangada repository repair}: rebuilds the index from the packs, puts back vanished snapshots, and heals damaged data from the copies. */
 @Command(name = "repair")
 final class RepositoryRepairCommand implements Callable<Integer> {
 
@@ -33,6 +34,9 @@ final class RepositoryRepairCommand implements Callable<Integer> {
 
     @Option(names = "--every-pack", descriptionKey = "repository.repair.every-pack")
     private boolean everyPack;
+
+    @Option(names = "--accept-losses", descriptionKey = "repository.repair.accept-losses")
+    private boolean acceptsLosses;
 
     @Mixin
     private OutputOption output;
@@ -46,6 +50,10 @@ final class RepositoryRepairCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (Repository repository = access.open(jangada)) {
             ObjectNode json = Json.object().put("formatVersion", 1);
+            if (acceptsLosses) {
+                accept(repository, json);
+                return ExitCode.DONE.code();
+            }
             RepairRepository.Result result;
             try (Progress progress = Progress.start(jangada.terminal())) {
                 progress.stage(jangada.terminal().text(RepositoryCommandMessage.REPAIRING));
@@ -61,7 +69,7 @@ final class RepositoryRepairCommand implements Callable<Integer> {
             reportHealing(result, json);
             if (output.isJson()) {
                 JsonOutput.print(jangada.terminal(), json);
-            } else {
+            } else if (result.vanished().isEmpty()) {
                 jangada.terminal()
                         .hint(
                                 RepositoryCommandMessage.REPAIR_NEXT,
@@ -71,8 +79,26 @@ final class RepositoryRepairCommand implements Callable<Integer> {
         }
     }
 
+    private void accept(Repository repository, ObjectNode json) throws IOException {
+        VanishedSnapshots accepted = RepairRepository.acceptLosses(access.cluster(jangada), repository);
+        Terminal terminal = jangada.terminal();
+        if (output.isJson()) {
+            VanishedJson.put(json.putObject("accepted"), accepted);
+            JsonOutput.print(terminal, json);
+        } else if (accepted.isEmpty()) {
+            terminal.say(RepositoryCommandMessage.NOTHING_TO_ACCEPT, repository.location());
+        } else {
+            accepted.list().ifPresent(list -> terminal.say(RepositoryCommandMessage.LOSSES_ACCEPTED, list));
+            terminal.say(RepositoryCommandMessage.DELETIONS_CONTINUE, repository.location());
+        }
+    }
+
     private void reportHealing(RepairRepository.Result result, ObjectNode json) {
         Terminal terminal = jangada.terminal();
+        json.put("putBack", result.putBack());
+        if (result.putBack() > 0 && !output.isJson()) {
+            terminal.say(RepositoryCommandMessage.REPAIR_PUT_BACK, result.putBack());
+        }
         result.isHealed().ifPresent(isHealed -> json.put("restorable", isHealed));
         for (RepairRepository.Healed healed : result.healed()) {
             json.withArrayProperty("healedFrom")
@@ -90,7 +116,18 @@ final class RepositoryRepairCommand implements Callable<Integer> {
                         healed.hasChanges() ? 1 : 0);
             }
         }
-        if (result.isHealed().equals(Optional.of(false))) {
+        if (!result.vanished().isEmpty()) {
+            VanishedJson.put(json.putObject("vanished"), result.vanished());
+            terminal.out().flush();
+            String accept = access.followUp(jangada, "jangada", "repository", "repair", "--accept-losses");
+            result.vanished()
+                    .list()
+                    .ifPresentOrElse(
+                            list -> terminal.warn(RepositoryCommandMessage.REPAIR_STILL_VANISHED, list, accept),
+                            () -> result.vanished()
+                                    .problem(words -> access.followUp(jangada, words))
+                                    .ifPresent(terminal::warn));
+        } else if (result.isHealed().equals(Optional.of(false))) {
             terminal.out().flush();
             terminal.warn(RepositoryCommandMessage.REPAIR_NOT_HEALED);
         } else if (!result.healed().isEmpty() && !output.isJson()) {

@@ -128,6 +128,14 @@ public interface Backend extends AutoCloseable {
         return this;
     }
 
+    /**
+     * Makes every listing twice until the result is closed, also in nested storages, and uses both answers. Work that deletes what it has not
+     * seen does this, so that one wrong listing is harmless. Only a {@link RetryingBackend} can.
+     */
+    default Scope listingTwice() {
+        return () -> {};
+    }
+
     /** Returns the versions of the files; empty if this is not a bucket. Makes no request. */
     default Optional<Versions> versions() {
         return Optional.empty();
@@ -135,6 +143,13 @@ public interface Backend extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Ends a mode of a backend. */
+    @FunctionalInterface
+    interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
 
     /** Receives the files of a listing. */
     @FunctionalInterface

@@ -187,7 +187,7 @@ public final class CachingBackend implements Backend {
         return switch (handle.kind()) {
             case INDEX, SNAPSHOT -> true;
             case PACK -> handle.treePack();
-            case CONFIG, KEY, LOCK, RECENT, STATUS -> false;
+            case CONFIG, KEY, LOCK, RECENT, STATUS, RECORD, VOLUME_RECORD -> false;
         };
     }
 

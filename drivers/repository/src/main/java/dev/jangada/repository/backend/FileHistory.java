@@ -41,7 +41,9 @@ public record FileHistory(List<FileVersion> all) {
 
     /** When the file was deleted; empty if it exists. */
     public Optional<Instant> deleted() {
-        return Optional.of(latest()).filter(FileVersion::isMarker).map(FileVersion::stored);
+        return Optional.of(latest())
+                .filter(last -> last.isMarker() && last.isLatest())
+                .map(FileVersion::stored);
     }
 
     /** Whether the file was deleted or overwritten, and the bucket still has its earlier content. */

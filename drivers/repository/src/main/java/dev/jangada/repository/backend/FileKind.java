@@ -13,7 +13,11 @@ public enum FileKind {
     /** Jangada's own directory, which restic ignores: data that is not in a snapshot yet. */
     RECENT("recent"),
     /** Jangada's own directory, which restic ignores: status documents, the only files that are overwritten. */
-    STATUS("status");
+    STATUS("status"),
+    /** Jangada's own record of the snapshots that must exist. restic's rest-server accepts only restic's names for the last directory. */
+    RECORD("record/index"),
+    /** The same for the nested repository, outside its directory. */
+    VOLUME_RECORD("volume-record/index");
 
     /** No more of a status document is loaded, in bytes. Anybody who can write to the storage could make it huge. */
     public static final int MAX_STATUS_BYTES = 64 << 10;

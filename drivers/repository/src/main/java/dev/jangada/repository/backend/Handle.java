@@ -41,7 +41,7 @@ public record Handle(FileKind kind, String name, boolean treePack) {
         return switch (kind) {
             case RECENT -> RECENT_NAME.matcher(name).matches();
             case STATUS -> STATUS_NAME.matcher(name).matches();
-            case CONFIG, KEY, LOCK, SNAPSHOT, INDEX, PACK -> isName(name);
+            case CONFIG, KEY, LOCK, SNAPSHOT, INDEX, PACK, RECORD, VOLUME_RECORD -> isName(name);
         };
     }
 
@@ -64,7 +64,7 @@ public record Handle(FileKind kind, String name, boolean treePack) {
         return switch (kind) {
             case CONFIG -> kind.directory();
             case PACK -> kind.directory() + "/" + name.substring(0, 2) + "/" + name;
-            case KEY, LOCK, SNAPSHOT, INDEX, RECENT, STATUS -> kind.directory() + "/" + name;
+            case KEY, LOCK, SNAPSHOT, INDEX, RECENT, STATUS, RECORD, VOLUME_RECORD -> kind.directory() + "/" + name;
         };
     }
 

@@ -28,7 +28,7 @@ public record LockPeriod(Duration protectFor) {
     /** How long a file is locked when it is uploaded. Recent files are many, and are deleted within hours. */
     public Duration onUpload(FileKind kind) {
         return switch (kind) {
-            case CONFIG, KEY, SNAPSHOT, INDEX, PACK -> length();
+            case CONFIG, KEY, SNAPSHOT, INDEX, PACK, RECORD, VOLUME_RECORD -> length();
             case RECENT -> margin();
             case LOCK, STATUS -> Duration.ZERO;
         };

@@ -4,22 +4,37 @@ import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Retries temporary failures of a backend; after the last attempt it throws a {@link Problem}. */
+/**
+ * Retries temporary failures of a backend; after the last attempt it throws a {@link Problem}. It also asks again where a wrong answer
+ * would be taken for a loss, or for the permission to delete.
+ */
 public final class RetryingBackend implements Backend {
+
+    private static final Set<FileKind> OFTEN_ABSENT = EnumSet.of(FileKind.CONFIG, FileKind.LOCK, FileKind.STATUS);
 
     private final Backend inner;
     private final RetryPolicy policy;
 
+    /** How many callers want {@link #listingTwice}; shared with the nested storages. */
+    private final AtomicInteger doubters;
+
     /** Wraps a backend, which is closed with this one. */
     public RetryingBackend(Backend inner, RetryPolicy policy) {
+        this(inner, policy, new AtomicInteger());
+    }
+
+    private RetryingBackend(Backend inner, RetryPolicy policy, AtomicInteger doubters) {
+        this.doubters = doubters;
         this.inner = inner;
         this.policy = policy;
     }
@@ -56,22 +71,48 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public byte[] load(Handle handle) {
-        return trying(() -> inner.load(handle));
+        return confirmingAbsence(handle, () -> inner.load(handle));
     }
 
     @Override
     public byte[] load(Handle handle, long offset, int length) {
-        return trying(() -> inner.load(handle, offset, length));
+        return confirmingAbsence(handle, () -> inner.load(handle, offset, length));
     }
 
     @Override
     public long size(Handle handle) {
-        return trying(() -> inner.size(handle));
+        return confirmingAbsence(handle, () -> inner.size(handle));
+    }
+
+    /** Most files are asked for because a listing or an index names them. Locks, status documents and the config are often absent. */
+    private <T> T confirmingAbsence(Handle handle, Supplier<T> read) {
+        try {
+            return trying(read);
+        } catch (MissingFileException e) {
+            if (OFTEN_ABSENT.contains(handle.kind())) {
+                throw e;
+            }
+            return trying(read);
+        }
+    }
+
+    @Override
+    public Scope listingTwice() {
+        doubters.incrementAndGet();
+        return doubters::decrementAndGet;
+    }
+
+    private int listings() {
+        return doubters.get() > 0 ? 2 : 1;
     }
 
     @Override
     public Map<String, Instant> modificationTimes(FileKind kind) {
-        return trying(() -> inner.modificationTimes(kind));
+        var times = new HashMap<String, Instant>();
+        for (int left = listings(); left > 0; left--) {
+            times.putAll(trying(() -> inner.modificationTimes(kind)));
+        }
+        return times;
     }
 
     @Override
@@ -86,10 +127,12 @@ public final class RetryingBackend implements Backend {
     @Override
     public void list(FileKind kind, Listing listing) {
         var files = new LinkedHashMap<String, Long>();
-        trying(() -> {
-            inner.list(kind, files::put);
-            return true;
-        });
+        for (int left = listings(); left > 0; left--) {
+            trying(() -> {
+                inner.list(kind, files::put);
+                return true;
+            });
+        }
         files.forEach(listing::file);
     }
 
@@ -146,7 +189,7 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public Backend nested(String directory) {
-        return new RetryingBackend(inner.nested(directory), policy);
+        return new RetryingBackend(inner.nested(directory), policy, doubters);
     }
 
     @Override

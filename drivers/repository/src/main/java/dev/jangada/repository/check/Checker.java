@@ -26,8 +26,8 @@ import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.read.BlobReader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -72,25 +73,24 @@ public final class Checker {
      * @param read which packs to read completely
      */
     public CheckReport check(PackSelection read) {
-        return check(read, true);
+        return check(read, true, Set.of());
     }
 
     /**
      * Runs the check.
      *
      * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
+     * @param recorded snapshots that are checked even if the listing omits them
      */
-    public CheckReport check(PackSelection read, boolean isThorough) {
+    public CheckReport check(PackSelection read, boolean isThorough, Set<Id> recorded) {
         // Snapshots first: everything they need was indexed before they were written.
-        checkSnapshots();
+        checkSnapshots(recorded);
         checkKeys();
         checkRecentFiles();
         MasterIndex index = IndexLoader.load(files, (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));
         checkPacks(index, read);
 
-        var blobs = new BlobReader(backend, files.key(), index);
-        var survey = new TreeChecker(
-                blobs, backend.connections(), blob -> isReadable(index, blob), (id, why) -> badTree(index, id, why));
+        TreeChecker survey = survey(index);
         // A lost index file leaves packs that the index lacks, which is a finding.
         boolean readsTrees = isThorough
                 || !findings.isEmpty()
@@ -121,8 +121,28 @@ public final class Checker {
         }
     }
 
-    private void checkSnapshots() {
-        Workers.forEach(files.list(FileKind.SNAPSHOT), backend.connections(), id -> {
+    /** Returns those of some root trees whose data is complete. Of the packs, it reads only the selected ones. */
+    public Set<Id> completeTrees(Collection<Id> roots, PackSelection read) {
+        MasterIndex index = IndexLoader.load(files);
+        checkPacks(index, read);
+        TreeChecker survey = survey(index);
+        survey.read(roots, progress);
+        return roots.stream()
+                .filter(root -> survey.totals(root).lostFiles() == 0
+                        && survey.totals(root).lostDirectories() == 0)
+                .collect(Collectors.toSet());
+    }
+
+    private TreeChecker survey(MasterIndex index) {
+        return new TreeChecker(
+                new BlobReader(backend, files.key(), index),
+                backend.connections(),
+                blob -> isReadable(index, blob),
+                (id, why) -> badTree(index, id, why));
+    }
+
+    private void checkSnapshots(Set<Id> recorded) {
+        Workers.forEach(files.sizes(FileKind.SNAPSHOT, recorded).keySet(), backend.connections(), id -> {
             try {
                 snapshots.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
             } catch (MissingFileException forgottenMeanwhile) {
@@ -187,8 +207,7 @@ public final class Checker {
     }
 
     private void checkPacks(MasterIndex index, PackSelection read) {
-        Map<Id, Long> sizes = new HashMap<>();
-        backend.list(FileKind.PACK, (name, size) -> sizes.put(Id.parse(name), size));
+        Map<Id, Long> sizes = files.sizes(FileKind.PACK, index.packs());
         long[] wanted = index.packs().stream()
                 .filter(pack -> sizes.containsKey(pack) && read.includes(pack))
                 .mapToLong(sizes::get)

@@ -1,10 +1,12 @@
 package dev.jangada.repository.documents;
 
+import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.Payload;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.damage.DamageMessage;
@@ -13,7 +15,11 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -82,6 +88,32 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
                 Handle.of(kind, id.toString()),
                 backend.location(),
                 why.damage());
+    }
+
+    /**
+     * Lists the sizes of all files of a kind, in bytes.
+     *
+     * @param expected files that are asked for by name if the listing omits them
+     */
+    public Map<Id, Long> sizes(FileKind kind, Collection<Id> expected) {
+        var sizes = new HashMap<Id, Long>();
+        backend.list(kind, (name, size) -> sizes.put(Id.parse(name), size));
+        sizes.putAll(existing(
+                kind, expected.stream().filter(id -> !sizes.containsKey(id)).toList()));
+        return sizes;
+    }
+
+    /** Asks for some files by name, and returns the sizes of those that exist. */
+    public Map<Id, Long> existing(FileKind kind, Collection<Id> ids) {
+        var sizes = new ConcurrentHashMap<Id, Long>();
+        Workers.forEach(ids, backend.connections(), id -> {
+            try {
+                sizes.put(id, backend.size(Handle.of(kind, id.toString())));
+            } catch (MissingFileException absent) {
+                return;
+            }
+        });
+        return sizes;
     }
 
     /** Lists the IDs of all files of a kind. */

@@ -16,7 +16,9 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ public final class RepositoryLock implements AutoCloseable {
     private Id id;
     private Instant refreshed;
     private boolean closed;
+    private final Set<Runnable> beforeRelease = new LinkedHashSet<>();
     private Optional<Problem> deletionProblem = Optional.empty();
 
     private RepositoryLock(Locks locks, LockDocument document, Id id) {
@@ -193,6 +196,11 @@ public final class RepositoryLock implements AutoCloseable {
         return Duration.between(refreshed, locks.clock().instant());
     }
 
+    /** Adds work that is done once, just before the lock is released. */
+    public synchronized void beforeRelease(Runnable work) {
+        beforeRelease.add(work);
+    }
+
     /** Returns the time by the holder's clock. */
     public Instant now() {
         return locks.clock().instant();
@@ -213,7 +221,11 @@ public final class RepositoryLock implements AutoCloseable {
         notifyAll();
         boolean interrupted = Thread.interrupted();
         try {
-            remove(id);
+            try {
+                beforeRelease.forEach(Runnable::run);
+            } finally {
+                remove(id);
+            }
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

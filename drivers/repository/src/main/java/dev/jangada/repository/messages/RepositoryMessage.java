@@ -27,6 +27,7 @@ public enum RepositoryMessage implements Message {
     LOCK_LEFT,
     CHANGED_MEANWHILE,
     LISTING_INCOMPLETE,
+    SNAPSHOTS_NOT_ACCOUNTED_FOR,
     NOT_ALLOWED,
     NO_REMOVAL_LOCALLY,
     READ_ONLY,

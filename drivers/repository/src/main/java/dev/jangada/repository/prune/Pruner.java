@@ -24,7 +24,6 @@ import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.read.BlobReader;
-import dev.jangada.repository.read.Snapshots;
 import dev.jangada.repository.write.BlobWriter;
 import dev.jangada.repository.write.IndexFiles;
 import dev.jangada.repository.write.WriteSettings;
@@ -33,6 +32,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,16 +83,25 @@ public final class Pruner {
     /**
      * Plans the prune.
      *
+     * @param snapshots the IDs of all snapshots, which the record has confirmed
      * @throws Problem if the repository is corrupt, because pruning could make it worse
      */
-    public PrunePlan plan(PruneOptions options) {
-        Collection<Snapshot> snapshots = new Snapshots(files).all().values();
-        if (snapshots.isEmpty() && !index.packs().isEmpty()) {
-            // Some servers list a directory that they cannot read as empty.
-            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.LISTING_INCOMPLETE, backend.location());
-        }
-        used.addBelow(snapshots.stream().map(Snapshot::tree).toList());
+    public PrunePlan plan(Set<Id> snapshots, PruneOptions options) {
+        Set<Id> roots = ConcurrentHashMap.newKeySet();
+        Workers.forEach(snapshots, backend.connections(), id -> roots.add(root(id)));
+        used.addBelow(roots);
         return new PrunePlanner(backend, index, used, options).plan();
+    }
+
+    private Id root(Id snapshot) {
+        try {
+            return Snapshot.parse(files.read(FileKind.SNAPSHOT, snapshot)).tree();
+        } catch (MalformedException e) {
+            throw files.damaged(FileKind.SNAPSHOT, snapshot, e);
+        } catch (MissingFileException e) {
+            throw new Problem(
+                    e, ExitCode.REFUSED, RepositoryMessage.CHANGED_MEANWHILE, backend.location(), snapshot.brief());
+        }
     }
 
     /**

@@ -10,24 +10,29 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.messages.RepositoryMessage;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Lists, finds and loads the snapshots of a repository. */
+/** Lists, finds and loads the snapshots of a repository. Those in its record are found even if the storage omits them from a listing. */
 public final class Snapshots {
 
     private final EncryptedFiles files;
+    private final RecordOfSnapshots record;
 
     /** Creates access to the snapshots of a repository. */
-    public Snapshots(EncryptedFiles files) {
+    public Snapshots(EncryptedFiles files, RecordOfSnapshots record) {
+        this.record = record;
         this.files = files;
     }
 
@@ -45,15 +50,19 @@ public final class Snapshots {
      */
     public Map<Id, Snapshot> all(BiConsumer<Id, Problem> damaged) {
         Map<Id, Snapshot> found = Collections.synchronizedMap(new TreeMap<>());
-        Workers.forEach(files.list(FileKind.SNAPSHOT), files.backend().connections(), id -> {
+        var ids = new HashSet<>(record.recorded());
+        ids.addAll(files.list(FileKind.SNAPSHOT));
+        Set<Id> missed = ConcurrentHashMap.newKeySet();
+        Workers.forEach(ids, files.backend().connections(), id -> {
             try {
                 found.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
-            } catch (MissingFileException forgottenMeanwhile) {
-                return;
+            } catch (MissingFileException forgottenOrVanished) {
+                missed.add(id);
             } catch (MalformedException e) {
                 damaged.accept(id, files.damaged(FileKind.SNAPSHOT, id, e));
             }
         });
+        record.missed(missed);
         var sorted = new LinkedHashMap<Id, Snapshot>();
         found.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().time()))
@@ -63,15 +72,18 @@ public final class Snapshots {
 
     /** Lists the IDs, without loading a snapshot. */
     public Set<Id> ids() {
-        return Set.copyOf(files.list(FileKind.SNAPSHOT));
+        return Set.copyOf(files.sizes(FileKind.SNAPSHOT, record.recorded()).keySet());
     }
 
     /**
      * Returns when each snapshot was saved, by the store's clock. The times in the snapshots come from other clocks.
      */
     public Map<Id, Instant> savedAt() {
-        return files.backend().modificationTimes(FileKind.SNAPSHOT).entrySet().stream()
+        Map<Id, Instant> times = files.backend().modificationTimes(FileKind.SNAPSHOT).entrySet().stream()
                 .collect(Collectors.toMap(entry -> Id.parse(entry.getKey()), Map.Entry::getValue));
+        record.missed(
+                record.recorded().stream().filter(id -> !times.containsKey(id)).toList());
+        return times;
     }
 
     public Snapshot load(Id id) {
@@ -89,7 +101,7 @@ public final class Snapshots {
      * @throws Problem if none or several match
      */
     public Id resolve(String prefix) {
-        List<Id> found = files.list(FileKind.SNAPSHOT).stream()
+        List<Id> found = ids().stream()
                 .filter(id -> !prefix.isEmpty() && id.toString().startsWith(prefix))
                 .toList();
         if (found.size() == 1) {

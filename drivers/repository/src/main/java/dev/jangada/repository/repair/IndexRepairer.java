@@ -62,8 +62,7 @@ public final class IndexRepairer {
     public IndexRepair run(boolean askEveryPack) {
         List<Id> oldFiles = files.list(FileKind.INDEX);
         MasterIndex old = IndexLoader.load(files, (id, why) -> damaged.add(id));
-        Map<Id, Long> sizes = new HashMap<>();
-        backend.list(FileKind.PACK, (name, size) -> sizes.put(Id.parse(name), size));
+        Map<Id, Long> sizes = files.sizes(FileKind.PACK, old.packs());
 
         old.packs().stream().filter(pack -> !sizes.containsKey(pack)).forEach(missing::add);
         var ask = new HashMap<Id, Long>();

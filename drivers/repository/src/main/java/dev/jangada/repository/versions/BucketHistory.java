@@ -173,7 +173,7 @@ public final class BucketHistory {
                 case INDEX -> new ChosenVersions.Files(Map.of(), index().files());
                 case PACK -> new ChosenVersions.Files(index().packs(), Map.of());
                 case RECENT -> new ChosenVersions.Files(recent(), Map.of());
-                case KEY, LOCK, STATUS -> ChosenVersions.Files.NONE;
+                case KEY, LOCK, STATUS, RECORD, VOLUME_RECORD -> ChosenVersions.Files.NONE;
             };
         }
 

@@ -7,6 +7,7 @@ import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileHistory;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.FileVersion;
+import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.LockPeriod;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.Versions;
@@ -19,8 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Locks all files of a repository for at least the period. Locks are set by version ID, so an original keeps its protection if others
@@ -79,23 +84,13 @@ final class LockRenewer {
      *
      * @param documents reads its index files
      */
-    void lockAll(Backend bucket, EncryptedFiles documents) {
-        Versions versions = bucket.versions().orElseThrow();
+    void lockAll(Backend bucket, EncryptedFiles documents, boolean locksDeleted) {
         Map<Id, FileHistory> deletedPacks = new ConcurrentHashMap<>();
         for (FileKind kind : List.of(
                 FileKind.CONFIG, FileKind.KEY, FileKind.PACK, FileKind.INDEX, FileKind.SNAPSHOT, FileKind.RECENT)) {
-            Duration delay = kind == FileKind.RECENT ? FOLDED_WITHIN : Duration.ZERO;
-            versions.forEach(kind, bucket.connections(), file -> {
-                Instant changed = file.latest().stored();
-                boolean isNew = !changed.plus(delay).isBefore(since);
-                if (file.deleted().isPresent()) {
-                    if (kind == FileKind.PACK && isNew) {
-                        deletedPacks.put(Id.parse(file.handle().name()), file);
-                    }
-                } else if (!isNew) {
-                    files.increment();
-                } else if (delay.isZero() || changed.plus(delay).isBefore(now)) {
-                    lock(bucket, file, documents.key());
+            lockAll(bucket, kind, documents, locksDeleted, file -> {
+                if (kind == FileKind.PACK) {
+                    deletedPacks.put(Id.parse(file.handle().name()), file);
                 }
             });
         }
@@ -104,13 +99,85 @@ final class LockRenewer {
                 indexed(deletedPacks, documents), bucket.connections(), file -> lock(bucket, file, documents.key()));
     }
 
+    /**
+     * Locks the files of one kind.
+     *
+     * @param deleted receives the files that were deleted since the last renewal
+     */
+    void lockAll(
+            Backend bucket,
+            FileKind kind,
+            EncryptedFiles documents,
+            boolean locksDeleted,
+            Consumer<FileHistory> deleted) {
+        Duration delay = kind == FileKind.RECENT ? FOLDED_WITHIN : Duration.ZERO;
+        var expected = new HashSet<String>();
+        if (kind == FileKind.CONFIG) {
+            expected.add(Handle.CONFIG.name());
+        } else {
+            bucket.list(kind, (name, _) -> expected.add(name));
+        }
+        forEach(bucket, kind, expected, file -> {
+            Instant changed = file.latest().stored();
+            boolean isNew = !changed.plus(delay).isBefore(since);
+            if (file.deleted().isPresent()) {
+                if (isNew) {
+                    deleted.accept(file);
+                }
+                if (locksDeleted && kind != FileKind.RECENT) {
+                    extend(bucket, file, documents.key());
+                }
+            } else if (!isNew) {
+                files.increment();
+            } else if (delay.isZero() || changed.plus(delay).isBefore(now)) {
+                lock(bucket, file, documents.key());
+            }
+        });
+    }
+
+    /** Keeps what is left of a deleted file, without counting it. */
+    private void extend(Backend bucket, FileHistory file, EncryptionKey key) {
+        Versions versions = bucket.versions().orElseThrow();
+        try {
+            new Originals(versions).of(file, key).ifPresent(original -> lock(versions, original, bucket.location()));
+        } catch (MissingFileException expiredMeanwhile) {
+            return;
+        }
+    }
+
     /** Locks some files that exist. */
     void lock(Backend bucket, FileKind kind, Set<Id> ids, EncryptionKey key) {
-        bucket.versions().orElseThrow().forEach(kind, bucket.connections(), file -> {
+        forEach(bucket, kind, ids.stream().map(Id::toString).collect(Collectors.toSet()), file -> {
             if (ids.contains(Id.parse(file.handle().name()))) {
                 lock(bucket, file, key);
             }
         });
+    }
+
+    /** A file that the listing of versions omits would stay without a lock, and be reported as locked. */
+    private static void forEach(Backend bucket, FileKind kind, Set<String> expected, Consumer<FileHistory> work) {
+        Versions versions = bucket.versions().orElseThrow();
+        Set<String> left = Collections.synchronizedSet(new HashSet<>(expected));
+        versions.forEach(kind, bucket.connections(), file -> {
+            left.remove(file.handle().name());
+            work.accept(file);
+        });
+        if (!left.isEmpty()) {
+            versions.forEach(kind, bucket.connections(), file -> {
+                if (left.remove(file.handle().name())) {
+                    work.accept(file);
+                }
+            });
+        }
+        for (String name : left) {
+            Handle omitted = kind == FileKind.CONFIG ? Handle.CONFIG : Handle.of(kind, name);
+            try {
+                var _ = bucket.size(omitted);
+            } catch (MissingFileException staleListing) {
+                continue;
+            }
+            throw new Problem(ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), omitted);
+        }
     }
 
     private static Collection<FileHistory> indexed(Map<Id, FileHistory> packs, EncryptedFiles documents) {

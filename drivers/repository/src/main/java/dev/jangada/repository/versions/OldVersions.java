@@ -52,7 +52,12 @@ public record OldVersions(Backend backend) {
 
     /** Whether a key file was deleted or overwritten. */
     public boolean hideKeys() {
-        return ask(backend, versions -> versions.files(FileKind.KEY).anyMatch(FileHistory::hasHiddenContent));
+        return hideAny(FileKind.KEY);
+    }
+
+    /** Whether a file of a kind was deleted or overwritten. */
+    public boolean hideAny(FileKind kind) {
+        return ask(backend, versions -> versions.files(kind).anyMatch(FileHistory::hasHiddenContent));
     }
 
     /** The problem of a repository that is hidden. */

@@ -58,7 +58,7 @@ record Originals(Versions versions) {
 
     private Optional<Loaded> first(FileHistory file, Predicate<byte[]> isOriginal) {
         int limit = switch (file.handle().kind()) {
-            case PACK, INDEX, RECENT -> MAX_LARGE_BYTES;
+            case PACK, INDEX, RECENT, RECORD, VOLUME_RECORD -> MAX_LARGE_BYTES;
             case CONFIG, KEY, SNAPSHOT, LOCK, STATUS -> MAX_SMALL_BYTES;
         };
         return file.contents().stream()

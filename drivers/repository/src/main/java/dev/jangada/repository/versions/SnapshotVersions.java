@@ -1,5 +1,6 @@
 package dev.jangada.repository.versions;
 
+import dev.jangada.concurrent.Workers;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileHistory;
 import dev.jangada.repository.backend.FileKind;
@@ -8,10 +9,14 @@ import dev.jangada.repository.backend.Versions;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.documents.MoveNotice;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 
 /**
  * The snapshot files that one repository in a bucket has had, whichever master key they belong to.
@@ -33,7 +38,19 @@ record SnapshotVersions(List<Entry> files, int lost, int late, int removed) {
         var lost = new AtomicInteger();
         var late = new AtomicInteger();
         var removed = new AtomicInteger();
-        versions.forEach(FileKind.SNAPSHOT, backend.connections(), file -> {
+        // A backup that one listing omits would be left out without a word.
+        Map<String, FileHistory> listed = new ConcurrentHashMap<>();
+        for (int i = 0; i < 2; i++) {
+            versions.forEach(
+                    FileKind.SNAPSHOT,
+                    1,
+                    file -> listed.merge(
+                            file.handle().name(),
+                            file,
+                            BinaryOperator.maxBy(
+                                    Comparator.comparingInt(one -> one.all().size()))));
+        }
+        Workers.forEach(listed.values(), backend.connections(), file -> {
             if (wasDeleted(file, before)) {
                 removed.incrementAndGet();
                 return;

@@ -34,6 +34,8 @@ final class VersionExpiry {
             FileKind.PACK,
             FileKind.KEY,
             FileKind.RECENT,
+            FileKind.RECORD,
+            FileKind.VOLUME_RECORD,
             FileKind.LOCK,
             FileKind.STATUS);
 

@@ -85,11 +85,15 @@ public final class VersionedBucket {
      *
      * @param nested the directories of the volume repository
      * @param last the result of the last renewal, which saves requests
+     * @param locksDeleted whether deleted files are locked too, because they may be all that is left of vanished snapshots
      * @throws Problem if a file cannot be locked
      */
-    public Renewal renew(List<VersionedBucket> nested, Optional<Renewal> last) {
+    public Renewal renew(List<VersionedBucket> nested, Optional<Renewal> last, boolean locksDeleted) {
         var renewer = new LockRenewer(period.orElseThrow(), now(), last.filter(one -> isConfirmed(one.until())));
-        Stream.concat(Stream.of(this), nested.stream()).forEach(part -> renewer.lockAll(part.bucket, part.documents));
+        Stream.concat(Stream.of(this), nested.stream())
+                .forEach(part -> renewer.lockAll(part.bucket, part.documents, locksDeleted));
+        Stream.of(FileKind.RECORD, FileKind.VOLUME_RECORD)
+                .forEach(kind -> renewer.lockAll(bucket, kind, documents, locksDeleted, _ -> {}));
         return renewer.result()
                 .orElseThrow(() -> new Problem(
                         ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), Handle.CONFIG));

@@ -76,7 +76,8 @@ public abstract class BackendContract {
 
     @Test
     void whatWasSavedIsLoaded() {
-        for (FileKind kind : List.of(FileKind.KEY, FileKind.LOCK, FileKind.SNAPSHOT, FileKind.INDEX, FileKind.PACK)) {
+        for (FileKind kind : List.of(
+                FileKind.KEY, FileKind.LOCK, FileKind.SNAPSHOT, FileKind.INDEX, FileKind.PACK, FileKind.RECORD)) {
             for (int size : new int[] {1, 1000, 300_000}) {
                 byte[] content = content(size, size);
                 Handle handle = handle(kind, content);

@@ -4,6 +4,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.time.Duration;
@@ -28,6 +29,18 @@ public final class ChangeLogHealing {
     public static boolean hasGap(Repository repository, String cluster) {
         return ChangeLog.open(repository, cluster).timelines().stream()
                 .anyMatch(timeline -> timeline.spans().size() > 1);
+    }
+
+    /** Whether a snapshot belongs to a change log that has no gap, and has or has let expire the changes of that snapshot's time. */
+    public static boolean isContinued(Repository repository, Snapshot lost) {
+        if (!ChangeLogCopy.isOfChangeLog(lost) || hasGap(repository, lost.host())) {
+            return false;
+        }
+        ChangeLog log = ChangeLog.open(repository, lost.host());
+        return log.expiredUpTo().filter(end -> end.time().isAfter(lost.time())).isPresent()
+                || log.timelines().stream()
+                        .anyMatch(timeline -> !timeline.first().time().isAfter(lost.time())
+                                && timeline.last().time().plus(FOLD_DELAY).isAfter(lost.time()));
     }
 
     /**

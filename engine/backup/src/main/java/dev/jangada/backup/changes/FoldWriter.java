@@ -60,7 +60,11 @@ final class FoldWriter {
             Set<Id> damagedPacks) {
         this.writer = writer;
         this.cluster = cluster;
-        this.earlier = ChangesSnapshot.newestFirst(repository.snapshots().all((id, unreadable) -> {}), cluster);
+        // The data of a vanished snapshot is not pruned. A log that began anew would lose its place when that is put
+        // back.
+        var snapshots = new HashMap<>(repository.record().losses().vanished());
+        snapshots.putAll(repository.snapshots().all((id, unreadable) -> {}));
+        this.earlier = ChangesSnapshot.newestFirst(snapshots, cluster);
         var salvage = new Salvage(
                 repository,
                 Folded.open(earlier, repository::uncachedTree, repository.location(), damaged),

@@ -66,9 +66,10 @@ public final class EvidenceStore {
     /**
      * Stores the summary of a record whose file is damaged as a new record. The caller removes the old one.
      *
+     * @param snapshot the snapshot of the damaged record
      * @throws Problem if it cannot be stored
      */
-    public Stored addSummary(EvidenceEntry damaged) {
+    public Stored addSummary(EvidenceEntry damaged, Snapshot snapshot) {
         return add(
                 new Evidence(
                         damaged.kind(),
@@ -83,9 +84,7 @@ public final class EvidenceStore {
                                 + damaged.id().brief() + ".")),
                 Optional.empty(),
                 damaged.userCheck(),
-                Stream.concat(
-                                scope(damaged.isOfObjects()).stream(),
-                                CopyState.ownTags(repository.snapshots().load(damaged.id())).stream())
+                Stream.concat(scope(damaged.isOfObjects()).stream(), CopyState.ownTags(snapshot).stream())
                         .toList());
     }
 

@@ -11,6 +11,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -42,6 +43,7 @@ import java.util.stream.Collectors;
  * @param drills the drills
  * @param holds the open holds, those that need attention first
  * @param openDamage what checks have found damaged or missing, apart from backups
+ * @param vanished what is gone although Jangada has not removed it
  * @param locks the object locks, if the repository is in a bucket
  * @param layers what else the table of protection needs
  */
@@ -58,6 +60,7 @@ public record BackupStatus(
         DrillStatus drills,
         List<Hold> holds,
         Optional<Problem> openDamage,
+        VanishedSnapshots vanished,
         Optional<LockStatus> locks,
         StoredLayers layers) {
 
@@ -86,6 +89,7 @@ public record BackupStatus(
                 DrillStatus.NONE,
                 /* holds= */ List.of(),
                 /* openDamage= */ Optional.empty(),
+                VanishedSnapshots.NONE,
                 /* locks= */ Optional.empty(),
                 StoredLayers.NONE);
     }
@@ -127,7 +131,11 @@ public record BackupStatus(
         } catch (Problem unreadable) {
             recorderUnknown = Optional.of(unreadable);
         }
-        Optional<Problem> openDamage = OpenDamage.of(repository, cluster, snapshots.keySet());
+        OpenDamage known = OpenDamage.read(repository);
+        Optional<Problem> openDamage = known.besidesBackups(cluster, snapshots.keySet());
+        // Listing the volume backups would take longer than all the rest, so their losses come from the last check.
+        var vanished =
+                VanishedSnapshots.of(repository.location(), repository.record().losses(), known);
         return new BackupStatus(
                 Optional.empty(),
                 damaged.stream().sorted(Comparator.comparing(Id::toString)).toList(),
@@ -141,10 +149,11 @@ public record BackupStatus(
                 DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, reader.drillMaxAge()),
                 List.copyOf(open),
                 openDamage,
+                vanished,
                 LockStatus.of(
                         repository,
                         all.stream().map(Backup::id).collect(Collectors.toSet()),
-                        openDamage.isPresent() || !failed.isEmpty() || !damaged.isEmpty()),
+                        openDamage.isPresent() || !failed.isEmpty() || !damaged.isEmpty() || !vanished.isEmpty()),
                 StoredLayers.of(repository, intact, isRecorderExpected, run, CopyState.all(evidence, snapshots)));
     }
 }

@@ -147,6 +147,8 @@ public enum FindingType {
     // Verification
     DAMAGE_FOUND(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "repository").of(Layer.VERIFICATION)),
+    SNAPSHOTS_VANISHED(
+            degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "vanished").of(Layer.VERIFICATION)),
     SNAPSHOTS_DAMAGED(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "snapshots").of(Layer.VERIFICATION)),
     VERIFICATION_FAILED(

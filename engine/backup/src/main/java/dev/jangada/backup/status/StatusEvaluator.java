@@ -37,6 +37,7 @@ final class StatusEvaluator {
     private static final Set<FindingType> HEALABLE = Set.of(
             FindingType.DAMAGE_FOUND,
             FindingType.SNAPSHOTS_DAMAGED,
+            FindingType.SNAPSHOTS_VANISHED,
             FindingType.VERIFICATION_FAILED,
             FindingType.BACKUP_UNREADABLE,
             FindingType.VOLUMES_DAMAGED);
@@ -233,6 +234,7 @@ final class StatusEvaluator {
                     backups.damaged().size(),
                     backups.damaged().getFirst().brief());
         }
+        backups.vanished().problem(order.next()::line).ifPresent(loss -> add(FindingType.SNAPSHOTS_VANISHED, loss));
         damaged(backups);
         clocks(backups);
         backups.locks().ifPresent(locks -> findings.addAll(locks.findings(order.next())));

@@ -19,6 +19,8 @@ public enum LossKind {
     DAMAGED_VOLUMES("damaged-volumes", true),
     /** The volume data of a backup or of the moments after it, because a volume backup no longer exists. */
     MISSING_VOLUMES("missing-volumes", true),
+    /** The vanished backups of a volume; without a name, the record of the volume backups is lost. {@link VanishedSnapshots} reports it. */
+    VANISHED_VOLUME("vanished-volume", false),
     /** Any other file or snapshot. */
     OTHER("other", false);
 

@@ -30,9 +30,8 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
      *
      * @param snapshots the IDs of the snapshots in the outer repository
      */
-    public static Optional<Problem> of(Repository repository, String cluster, Set<Id> snapshots) {
-        return read(repository)
-                .existing(snapshots)
+    public Optional<Problem> besidesBackups(String cluster, Set<Id> snapshots) {
+        return existing(snapshots)
                 .of(Optional.of(cluster))
                 .only(kind -> kind != LossKind.BACKUP)
                 .problem();
@@ -82,6 +81,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
     /** What is damaged, and what to do; empty if nothing is. */
     public Optional<Problem> problem() {
         return Stream.of(LossKind.values())
+                .filter(kind -> kind != LossKind.VANISHED_VOLUME)
                 .flatMap(kind -> describe(kind).stream())
                 .reduce((one, other) -> LocalizedMessage.of(VerifyMessage.LOSS_AND, one, other))
                 .map(all -> new Problem(ExitCode.CORRUPT, VerifyMessage.DAMAGE_FOUND, all));
@@ -100,12 +100,17 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
             case VOLUME_RUN -> VerifyMessage.LOST_VOLUME_RUNS;
             case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
             case DAMAGED_VOLUMES -> VerifyMessage.LOST_VOLUME_DATA;
-            case MISSING_VOLUMES -> VerifyMessage.MISSING_VOLUME_DATA;
+            case MISSING_VOLUMES, VANISHED_VOLUME -> VerifyMessage.MISSING_VOLUME_DATA;
             case OTHER -> VerifyMessage.LOST_FILES;
         };
-        String some = names.stream()
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(LocalizedMessage.of(message, names.size(), some(names)));
+    }
+
+    static String some(List<String> names) {
+        return names.stream()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));
-        return names.isEmpty() ? Optional.empty() : Optional.of(LocalizedMessage.of(message, names.size(), some));
     }
 }

@@ -452,6 +452,7 @@ public final class RepositoryOpener {
         return defaults.withIdentity(user.isInPod() ? defaults.identity().disposable() : defaults.identity())
                 .withRetryPolicy(retries())
                 .withLockRegistry(user.folders().state().resolve("jangada").resolve("locks"))
+                .withRecords(user.folders().state().resolve("jangada").resolve("records"))
                 .withLockWait(new LockWait(
                         overrides.lockWait(),
                         busy -> user.notices()

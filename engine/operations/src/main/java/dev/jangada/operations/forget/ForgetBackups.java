@@ -20,6 +20,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,16 +135,29 @@ public final class ForgetBackups {
      * Decides what to remove.
      *
      * @param repository open; the caller closes it after {@link #run}
-     * @throws Problem if there are neither IDs nor rules, an ID is unknown, a named backup must stay, or the index must be repaired to tell what recorded moments need
+     * @throws Problem if snapshots have vanished, there are neither IDs nor rules, an ID is unknown, a named backup must stay, or the index must be repaired to tell what recorded moments need
      */
     public static ForgetBackups plan(Cluster cluster, Repository repository, Request request) {
-        var forget = new ForgetBackups(cluster, repository, request);
-        if (request.ids().isEmpty()) {
-            forget.planByPolicy();
-        } else {
-            forget.planByIds();
+        try (var _ = repository.listingTwice()) {
+            // What has vanished may need the backups and volume data that would be removed.
+            var complete = new LinkedHashMap<RecordOfSnapshots, Set<Id>>();
+            Stream.concat(
+                            Stream.of(repository.record()),
+                            request.scope() == Scope.WITHOUT_VOLUMES
+                                    ? Stream.empty()
+                                    : repository.nestedRecord().stream())
+                    .forEach(record -> complete.put(record, record.requireComplete()));
+            var forget = new ForgetBackups(cluster, repository, request);
+            if (request.ids().isEmpty()) {
+                forget.planByPolicy();
+            } else {
+                forget.planByIds();
+            }
+            complete.forEach(RecordOfSnapshots::requireNoneMissed);
+            return forget;
+        } catch (Problem problem) {
+            throw new CheckRepository(cluster, repository).explained(problem);
         }
-        return forget;
     }
 
     private void planByPolicy() {
@@ -264,6 +279,12 @@ public final class ForgetBackups {
      * @throws Problem if a repository is locked or has changed, or does not allow files to be deleted
      */
     public Result run() {
+        try (var _ = repository.listingTwice()) {
+            return remove();
+        }
+    }
+
+    private Result remove() {
         var warnings = new ArrayList<Problem>();
         if (!backups.isEmpty()) {
             // A backup that is gone cannot be named again to remove its volume data.

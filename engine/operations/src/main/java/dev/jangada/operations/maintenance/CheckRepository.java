@@ -3,8 +3,10 @@ package dev.jangada.operations.maintenance;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -20,6 +22,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.index.MasterIndex;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -54,6 +57,7 @@ public final class CheckRepository {
      *
      * @param volumes empty if there is no volume repository
      * @param volumeBackups to name the affected snapshots of the volume repository
+     * @param vanished what is gone although Jangada has not removed it
      * @param warnings those with {@link ExitCode#CORRUPT} are damage
      */
     public record Result(
@@ -61,18 +65,21 @@ public final class CheckRepository {
             Optional<Part> volumes,
             VolumeCatalog volumeBackups,
             MissingVolumes missing,
+            VanishedSnapshots vanished,
             List<Problem> warnings) {
         /** Whether everything can be restored, even if damaged packs remain until the next prune. */
         public boolean isHealed() {
             return outer.report().isHealed()
                     && volumes.map(part -> part.report().isHealed()).orElse(true)
-                    && missing.isEmpty();
+                    && missing.isEmpty()
+                    && vanished.isEmpty();
         }
 
         public boolean isIntact() {
             return outer.report().isIntact()
                     && volumes.map(part -> part.report().isIntact()).orElse(true)
                     && missing.isEmpty()
+                    && vanished.isEmpty()
                     && warnings.stream().noneMatch(warning -> warning.exitCode() == ExitCode.CORRUPT);
         }
     }
@@ -81,11 +88,17 @@ public final class CheckRepository {
      * The result of reading some of the data.
      *
      * @param open all known damage of the cluster in the checked repositories, including what was found earlier
+     * @param vanished what has vanished, and what to do
      */
-    public record Scrub(long bytesRead, OpenDamage open, List<Problem> warnings) {
+    public record Scrub(long bytesRead, OpenDamage open, Optional<Problem> vanished, List<Problem> warnings) {
+
+        private Scrub(long bytesRead, OpenDamage open, List<Problem> warnings) {
+            this(bytesRead, open, Optional.empty(), warnings);
+        }
+
         /** What is damaged, and what to do; empty if nothing is. */
         public Optional<Problem> damage() {
-            return open.problem();
+            return vanished.or(open::problem);
         }
 
         private Scrub and(Scrub other) {
@@ -125,6 +138,7 @@ public final class CheckRepository {
                                 new Part(repository.nested().orElseThrow().location(), report)),
                 isAnyAffected ? new VolumeStore(repository).catalog(Optional.empty()) : VolumeCatalog.EMPTY,
                 volumes.missing(),
+                VanishedSnapshots.of(repository.location(), repository.record().losses(), volumes.damage()),
                 Stream.concat(volumes.problems().stream(), recorder.finish().stream())
                         .toList());
     }
@@ -134,6 +148,30 @@ public final class CheckRepository {
      * volume data if no run of volume backups does. See {@link ScrubPosition} for the size of a share.
      */
     public Scrub scrub() {
+        return withVanished(scrubBoth());
+    }
+
+    private Scrub withVanished(Scrub scrub) {
+        return new Scrub(scrub.bytesRead(), scrub.open(), recorded().problem(scrub.open()), scrub.warnings());
+    }
+
+    private RecordedSnapshots recorded() {
+        return new RecordedSnapshots(cluster, repository);
+    }
+
+    /** Replaces a refusal to delete with one that names what has vanished, and records that for the status. Other problems stay as they are. */
+    public Problem explained(Problem refusal) {
+        if (refusal.message() != RepositoryMessage.SNAPSHOTS_NOT_ACCOUNTED_FOR) {
+            return refusal;
+        }
+        var volumes = new OpenDamage(recorded().volumeLosses());
+        if (!volumes.losses().isEmpty()) {
+            reassess(Set.of(DamageLog.Scope.NESTED)).forEach(cluster.notices()::warn);
+        }
+        return recorded().problem(volumes).orElse(refusal);
+    }
+
+    private Scrub scrubBoth() {
         Scrub outer = nextShare(SCRUB_FILE, repository.location(), (packs, isThorough) -> {
             DamageRecorder recorder = recorder();
             DamageRecorder.Outer found = recorder.checkOuter(packs, isThorough, CheckProgress.NONE);
@@ -141,10 +179,11 @@ public final class CheckRepository {
         });
         var catalog = RepositoryCatalog.of(repository);
         if (!catalog.runs(Optional.empty()).isEmpty() && isVolumeScrubOverdue()) {
-            return outer.and(scrubVolumes());
+            return outer.and(nextVolumeShare());
         }
         boolean isSuspect = !repository.damageLog().read(DamageLog.Scope.NESTED).isEmpty()
-                || !DamageRecorder.missing(catalog).isEmpty();
+                || !DamageRecorder.missing(catalog).isEmpty()
+                || !recorded().volumeLosses().isEmpty();
         return isSuspect
                 ? outer.and(volumes(recorder(), PackSelection.none(), true, Optional.empty(), CheckProgress.NONE))
                 : outer;
@@ -160,6 +199,10 @@ public final class CheckRepository {
 
     /** Reads the next share of the volume data, and looks for missing volume backups. */
     public Scrub scrubVolumes() {
+        return withVanished(nextVolumeShare());
+    }
+
+    private Scrub nextVolumeShare() {
         Optional<Backup> newest = new Backups(repository)
                 .list(cluster.name()).reversed().stream()
                         .findFirst()

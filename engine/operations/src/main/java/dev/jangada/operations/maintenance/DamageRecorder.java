@@ -9,6 +9,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.operations.fleet.StatusPublisher;
@@ -145,7 +146,8 @@ final class DamageRecorder {
                         progress));
         report.flatMap(CheckReport::lockProblem).ifPresent(warnings::add);
         MissingVolumes missing = missing(catalog);
-        KnownDamage found = Losses.volumes(report, missing, catalog);
+        KnownDamage found = Losses.volumes(report, missing, catalog)
+                .and(new KnownDamage(Set.of(), new RecordedSnapshots(cluster, repository).volumeLosses()));
         var damage = new OpenDamage(found.losses());
         store(before, found);
         store(() -> newest.forEach((name, backup) -> {

@@ -18,6 +18,7 @@ import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
@@ -55,6 +56,12 @@ final class HealFromCopy {
 
     /** The outer repository comes first, because its records say which volume backups are missing. */
     RepairRepository.Healed run(String name, CheckRepository.Result found) {
+        var fromRecord = new HealFromRecord(repository, warn);
+        Set<Id> trees = vanishedTrees(repository.record());
+        if (!trees.isEmpty()) {
+            bytes += repository.healFrom(copy, trees);
+            fromRecord.vanished();
+        }
         part(repository, copy, found.outer().report());
         recentFiles(found.outer().report());
         // Blobs that the two logs share have just been healed.
@@ -68,10 +75,20 @@ final class HealFromCopy {
             hasChanges |= ChangeLogHealing.run(repository, copy, cluster, damaged, keepChangesSince(cluster), warn);
         }
         copy.nested().ifPresent(volumes -> {
+            Set<Id> vanished =
+                    repository.nestedRecord().map(HealFromCopy::vanishedTrees).orElse(Set.of());
+            if (!vanished.isEmpty()) {
+                bytes += repository.createNestedLike(copy).healFrom(volumes, vanished);
+            }
+            fromRecord.vanished();
             found.volumes().ifPresent(part -> part(repository.nested().orElseThrow(), volumes, part.report()));
             missingVolumes(volumes);
         });
-        return new RepairRepository.Healed(name, bytes, files, hasChanges);
+        return new RepairRepository.Healed(name, bytes, files + fromRecord.files(), hasChanges);
+    }
+
+    private static Set<Id> vanishedTrees(RecordOfSnapshots record) {
+        return record.losses().vanished().values().stream().map(Snapshot::tree).collect(Collectors.toSet());
     }
 
     private Instant keepChangesSince(String cluster) {

@@ -56,7 +56,7 @@ public final class MigrateRepository {
             if (problem.exitCode() == ExitCode.CORRUPT) {
                 check.reassess(Set.of(DamageLog.Scope.NESTED)).forEach(cluster.notices()::warn);
             }
-            throw problem;
+            throw check.explained(problem);
         }
         // The damage log names the packs and snapshots of the old directory.
         var warnings = new ArrayList<>(check.reassess());

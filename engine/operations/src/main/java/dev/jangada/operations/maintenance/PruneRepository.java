@@ -12,6 +12,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
@@ -20,6 +21,7 @@ import dev.jangada.repository.versions.VersionedBucket;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,9 +117,19 @@ public final class PruneRepository {
 
     /** Prunes the repository with the backups, changes and records. */
     public Optional<PruneResult> outer(PruneOptions options, Listener listener) {
-        if (listener.isDryRun()) {
-            return repository.prune(options, listener::confirm);
+        return carefully(() ->
+                listener.isDryRun() ? repository.prune(options, listener::confirm) : pruneOuter(options, listener));
+    }
+
+    private Optional<PruneResult> carefully(Supplier<Optional<PruneResult>> prune) {
+        try (var _ = repository.listingTwice()) {
+            return prune.get();
+        } catch (Problem problem) {
+            throw new CheckRepository(cluster, repository).explained(problem);
         }
+    }
+
+    private Optional<PruneResult> pruneOuter(PruneOptions options, Listener listener) {
         deleteFoldedChanges();
         replaceDamagedAuditRecords();
         try {
@@ -132,12 +144,12 @@ public final class PruneRepository {
 
     /** Prunes the volume repository, if there is one. */
     public Optional<PruneResult> volumes(PruneOptions options, Listener listener) {
-        return repository.nested().flatMap(volumes -> {
+        return carefully(() -> repository.nested().flatMap(volumes -> {
             listener.volumes(volumes.location());
             return listener.isDryRun()
                     ? volumes.prune(options, listener::confirm)
                     : prune(volumes, DamageLog.Scope.NESTED, options, listener);
-        });
+        }));
     }
 
     private Optional<PruneResult> prune(
@@ -147,7 +159,8 @@ public final class PruneRepository {
         try {
             result = part.prune(options, listener::confirm);
         } catch (Problem problem) {
-            if (problem.exitCode() == ExitCode.CORRUPT) {
+            if (problem.exitCode() == ExitCode.CORRUPT
+                    && problem.message() != RepositoryMessage.SNAPSHOTS_NOT_ACCOUNTED_FOR) {
                 check.reassess(Set.of(scope)).forEach(cluster.notices()::warn);
             }
             throw problem;
@@ -212,7 +225,7 @@ public final class PruneRepository {
         if (damaged.isEmpty()) {
             return false;
         }
-        damaged.forEach(store::addSummary);
+        damaged.forEach(entry -> store.addSummary(entry, repository.snapshots().load(entry.id())));
         repository.forget(damaged.stream().map(EvidenceEntry::id).toList()).ifPresent(cluster.notices()::warn);
         cluster.notices().warn(UpkeepMessage.AUDIT_RECORDS_REPLACED, damaged.size());
         return true;

@@ -2,8 +2,11 @@ package dev.jangada.operations.maintenance;
 
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeLogHealing;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
+import dev.jangada.operations.catalog.RecordedSnapshots;
+import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
@@ -19,7 +22,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rebuilds the indexes of the outer repository and of the one for volumes, and heals damaged data from the copies. The caller closes the repository. */
+/** Rebuilds the indexes of the outer repository and of the one for volumes, puts back vanished snapshots, and heals damaged data from the copies. The caller closes the repository. */
 public final class RepairRepository {
     /**
      * What a copy has supplied.
@@ -36,13 +39,21 @@ public final class RepairRepository {
      * @param indexes the repair of each of the {@link #parts}, by its location
      * @param healed the copies that have supplied something
      * @param isHealed whether a check has found that everything can be restored; empty without copies, because then none is made
+     * @param putBack how many snapshots were written again from the record
+     * @param vanished what is still missing of the recorded snapshots
      */
-    public record Result(SequencedMap<String, IndexRepair> indexes, List<Healed> healed, Optional<Boolean> isHealed) {
+    public record Result(
+            SequencedMap<String, IndexRepair> indexes,
+            List<Healed> healed,
+            Optional<Boolean> isHealed,
+            int putBack,
+            VanishedSnapshots vanished) {
         /** Whether nothing is known to be lost. */
         public boolean isWhole() {
-            return isHealed.orElseGet(() -> indexes.values().stream()
-                    .allMatch(repair -> repair.missingPacks().isEmpty()
-                            && repair.unreadablePacks().isEmpty()));
+            return vanished.isEmpty()
+                    && isHealed.orElseGet(() -> indexes.values().stream()
+                            .allMatch(repair -> repair.missingPacks().isEmpty()
+                                    && repair.unreadablePacks().isEmpty()));
         }
     }
 
@@ -60,13 +71,42 @@ public final class RepairRepository {
      * @param readsEveryPack whether the header of every pack is read
      */
     public static Result run(Cluster cluster, Repository repository, boolean readsEveryPack) {
+        try (var _ = repository.listingTwice()) {
+            Result result = repair(cluster, repository, readsEveryPack);
+            if (result.putBack() > 0) {
+                cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
+            }
+            return result;
+        }
+    }
+
+    /**
+     * Records that what has vanished is gone, so that forget and prune work again. It deletes nothing itself.
+     *
+     * @return what was accepted
+     */
+    public static VanishedSnapshots acceptLosses(Cluster cluster, Repository repository) {
+        VanishedSnapshots accepted = new RecordedSnapshots(cluster, repository).accept();
+        new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
+        cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
+        return accepted;
+    }
+
+    private static Result repair(Cluster cluster, Repository repository, boolean readsEveryPack) {
+        var recorded = new RecordedSnapshots(cluster, repository);
         // Nothing can be written without an index. Its repair removes no data, and the trees still say what is needed.
         var indexes = new LinkedHashMap<String, IndexRepair>();
-        parts(repository).forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
+        // Putting snapshots back only adds files.
+        if (!repository.isAppendOnly() || recorded.vanished().isEmpty()) {
+            parts(repository).forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
+        }
+        var fromRecord = new HealFromRecord(repository, cluster.notices()::warn);
+        fromRecord.vanished();
         var check = new CheckRepository(cluster, repository);
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
-            var result = new Result(indexes, List.of(), Optional.empty());
+            fromRecord.rest();
+            var result = new Result(indexes, List.of(), Optional.empty(), fromRecord.files(), recorded.vanished());
             check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
                     .forEach(cluster.notices()::warn);
             return result;
@@ -96,11 +136,15 @@ public final class RepairRepository {
             }
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
+        if (!found.isHealed() && hasAskedAll) {
+            fromRecord.rest();
+            found = check.run(PackSelection.none(), CheckProgress.NONE);
+        }
         // The records about the files of this repository are in no copy.
         if (!found.isHealed() && hasAskedAll && new PruneRepository(cluster, repository).replaceDamagedAuditRecords()) {
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         found.warnings().forEach(cluster.notices()::warn);
-        return new Result(indexes, healed, Optional.of(found.isHealed()));
+        return new Result(indexes, healed, Optional.of(found.isHealed()), fromRecord.files(), found.vanished());
     }
 }

@@ -10,6 +10,7 @@ import dev.jangada.operations.maintenance.CopyBackups;
 import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.MigrateRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
+import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.record.SwitchRecorder;
 import dev.jangada.operations.schedule.Nightly;
 import dev.jangada.problem.ExitCode;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The real operations, called as the commands call them. Each returns whether it has reported success. */
 final class Commands {
@@ -91,9 +91,15 @@ final class Commands {
         }
     }
 
-    static boolean repairIndex(Cluster cluster) {
+    static boolean repair(Cluster cluster) {
+        return inRepository(
+                cluster,
+                repository -> RepairRepository.run(cluster, repository, false).isWhole());
+    }
+
+    static boolean acceptLosses(Cluster cluster) {
         return inRepository(cluster, repository -> {
-            Stream.concat(Stream.of(repository), repository.nested().stream()).forEach(each -> each.repairIndex(false));
+            var _ = RepairRepository.acceptLosses(cluster, repository);
             return true;
         });
     }

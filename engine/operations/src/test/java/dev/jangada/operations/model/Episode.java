@@ -26,6 +26,9 @@ record Episode(String name, Consumer<Simulation> story) {
     /** Each attempt of a migration gets at least so many storage calls further than the last. */
     private static final int MIN_CALLS_TO_KILL = 20;
 
+    /** Longer than any of the rules keeps something. */
+    private static final Duration MAX_TIME_TO_EXPIRE = Duration.ofDays(45);
+
     /** One of each kind. */
     static List<Episode> all() {
         var all = new ArrayList<Episode>();
@@ -74,8 +77,8 @@ record Episode(String name, Consumer<Simulation> story) {
         }
         life.endFaults();
         if (main.destroysFiles()) {
-            life.faults.add(main);
-            repairRepository(life);
+            life.faults.add(Fault.DAMAGED_FILE);
+            repairRepository(life, main);
             life.endFaults();
         }
         removeBackupsOfTheFuture(life);
@@ -96,10 +99,20 @@ record Episode(String name, Consumer<Simulation> story) {
         }
     }
 
-    /** Follows the page about a damaged repository. If that is not enough, the user begins a new repository. */
-    private static void repairRepository(Simulation life) {
+    /** Follows the page about a damaged repository, which must end with an intact one. */
+    private static void repairRepository(Simulation life, Fault fault) {
         life.step("repository check", Effect.ADDS, Commands::check);
-        life.step("repository repair", Effect.ADDS, Commands::repairIndex);
+        boolean isRepaired = life.step("repository repair", Effect.ADDS, Commands::repair);
+        if (fault == Fault.VANISHED_SNAPSHOTS) {
+            life.model.checkIsBack();
+            assertThat(isRepaired)
+                    .as("guarantee 6: the repair puts back what has vanished")
+                    .isTrue();
+        } else if (!isRepaired) {
+            assertThat(life.step("repository repair --accept-losses", Effect.ADDS, Commands::acceptLosses))
+                    .as("guarantee 6: a loss can be accepted")
+                    .isTrue();
+        }
         Action.CREATE.run(life);
         Ledger ledger = life.model.first;
         List<Id> damaged = ledger.backups.entrySet().stream()
@@ -110,15 +123,18 @@ record Episode(String name, Consumer<Simulation> story) {
             Action.forget(life, damaged, true);
         }
         Action.PRUNE.run(life);
-        if (life.step("repository check", Effect.ADDS, Commands::check)) {
-            assertThat(ledger.damaged.stream().map(Promise::name))
-                    .as("guarantee 1: the check says intact")
-                    .isEmpty();
-            life.model.damage = Model.Damage.NONE;
-        } else {
-            life.note("give up repository", "");
-            life.model.replaceFirst();
+        // Damaged changes are reported until they expire.
+        Instant limit = life.time.now().plus(MAX_TIME_TO_EXPIRE);
+        while (!life.step("repository check", Effect.ADDS, Commands::check)) {
+            assertThat(life.time.now())
+                    .as("guarantee 5: the documented repair ends the damage")
+                    .isBefore(limit);
+            life.longNights(1);
         }
+        assertThat(ledger.damaged.stream().map(Promise::name))
+                .as("guarantee 1: the check says intact")
+                .isEmpty();
+        life.model.damage = Model.Damage.NONE;
     }
 
     /** Status lists them until the user removes them, even after their dates have passed. */

@@ -14,6 +14,7 @@ import dev.jangada.repository.backend.TruncatedFileException;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +28,23 @@ import java.util.stream.Collectors;
  * @param onCall is run before each call, and again after one that changes something; it throws if the process is killed
  * @param isJangada false for the checks, whose reads do not count as verification
  */
-record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCall, boolean isJangada)
+record FakeBackend(
+        FakeDisk disk, String directory, FakeTime time, Runnable onCall, boolean isJangada, WrongAnswers answers)
         implements Backend {
+
+    /** A backend whose answers are true. */
+    FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCall, boolean isJangada) {
+        this(disk, directory, time, onCall, isJangada, WrongAnswers.none());
+    }
+
+    WrongAnswers.Subject subject(FileKind kind, String call) {
+        return new WrongAnswers.Subject(disk.path, directory, kind, call);
+    }
+
+    private List<FakeDisk.File> listed(FileKind kind, String call) {
+        onCall.run();
+        return answers.list(subject(kind, call), disk, shown -> shown.list(directory, kind));
+    }
 
     @Override
     public String location() {
@@ -66,20 +82,22 @@ record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCa
         return CreateResult.CREATED;
     }
 
-    private FakeDisk.File file(Handle handle) {
+    private FakeDisk.File file(Handle handle, String call) {
         onCall.run();
-        return disk.find(directory + handle.path()).orElseThrow(() -> new MissingFileException(handle, null));
+        return disk.find(directory + handle.path())
+                .filter(_ -> !answers.denies(subject(handle.kind(), call)))
+                .orElseThrow(() -> new MissingFileException(handle, null));
     }
 
     @Override
     public byte[] load(Handle handle) {
-        FakeDisk.File file = file(handle);
+        FakeDisk.File file = file(handle, "load");
         return read(file, 0, file.bytes.length);
     }
 
     @Override
     public byte[] load(Handle handle, long offset, int length) {
-        return read(file(handle), (int) offset, length);
+        return read(file(handle, "load"), (int) offset, length);
     }
 
     private byte[] read(FakeDisk.File file, int offset, int length) {
@@ -94,7 +112,7 @@ record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCa
 
     @Override
     public long size(Handle handle) {
-        return file(handle).bytes.length;
+        return file(handle, "size").bytes.length;
     }
 
     @Override
@@ -104,15 +122,12 @@ record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCa
 
     @Override
     public void list(FileKind kind, Listing listing) {
-        onCall.run();
-        disk.list(directory, kind).forEach(file -> listing.file(file.handle.name(), file.bytes.length));
+        listed(kind, "list").forEach(file -> listing.file(file.handle.name(), file.bytes.length));
     }
 
     @Override
     public Map<String, Instant> modificationTimes(FileKind kind) {
-        onCall.run();
-        return disk.list(directory, kind).stream()
-                .collect(Collectors.toMap(file -> file.handle.name(), file -> file.saved));
+        return listed(kind, "times").stream().collect(Collectors.toMap(file -> file.handle.name(), file -> file.saved));
     }
 
     @Override
@@ -141,7 +156,7 @@ record FakeBackend(FakeDisk disk, String directory, FakeTime time, Runnable onCa
 
     @Override
     public Backend nested(String name) {
-        return new FakeBackend(disk, directory + name + "/", time, onCall, isJangada);
+        return new FakeBackend(disk, directory + name + "/", time, onCall, isJangada, answers);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,19 @@ final class FakeBucket {
             paths.forEach((path, stored) -> copy.put(path, List.copyOf(stored)));
             return copy;
         }
+    }
+
+    /** Returns what puts the versions and their locks back as they are now. */
+    Runnable saveState() {
+        Map<String, List<Stored>> saved = all();
+        Map<Stored, Optional<Instant>> locks = saved.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.toMap(one -> one, one -> one.lockedUntil));
+        return () -> {
+            paths.clear();
+            saved.forEach((path, stored) -> paths.put(path, new ArrayList<>(stored)));
+            locks.forEach((one, until) -> one.lockedUntil = until);
+        };
     }
 
     /** Another disk with what is left if everything is deleted that the server allows at a time. */
@@ -188,6 +202,14 @@ final class FakeBucket {
 
         @Override
         public Page list(FileKind kind, Optional<Position> from, int limit) {
+            Page page = page(kind, from, limit);
+            // Versions have no earlier state here, so a stale listing is a true one.
+            List<FileVersion> shown =
+                    backend.answers().list(backend.subject(kind, "versions"), disk, _ -> page.versions());
+            return new Page(shown, page.next());
+        }
+
+        private Page page(FileKind kind, Optional<Position> from, int limit) {
             return request(() -> {
                 String prefix = backend.directory() + kind.directory();
                 var page = new ArrayList<FileVersion>();

@@ -66,6 +66,13 @@ final class FakeDisk {
         return copy;
     }
 
+    /** Goes back to the files of a {@link #copy}, as a storage does that is restored from a snapshot. */
+    synchronized void setBackTo(FakeDisk earlier) {
+        files.clear();
+        files.putAll(earlier.files());
+        losses++;
+    }
+
     synchronized Optional<File> find(String name) {
         return Optional.ofNullable(files.get(name));
     }

@@ -3,10 +3,14 @@ package dev.jangada.operations.model;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.operations.model.Model.Effect;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.documents.MoveNotice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What goes wrong for some nights, until the user repairs or accepts it. */
@@ -155,6 +159,76 @@ enum Fault {
             life.machine.disk.flipBit(anyFile(life), life.random.nextInt(1 << 20));
             return damaged(life);
         }
+    },
+    /** Their data stays, so nothing may be lost in the end. */
+    VANISHED_SNAPSHOTS {
+        @Override
+        void prepare(Simulation life) {
+            nightWithoutKills(life);
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            FakeDisk disk = life.machine.disk;
+            String newest = Handle.of(
+                            FileKind.SNAPSHOT,
+                            life.model.first.backups.lastEntry().getKey().toString())
+                    .path();
+            boolean areAll = life.oneIn(2);
+            Set<FileKind> kinds = life.oneIn(2)
+                    ? Set.of(FileKind.SNAPSHOT)
+                    : Set.of(FileKind.SNAPSHOT, FileKind.RECORD, FileKind.VOLUME_RECORD);
+            life.note("delete", (areAll ? "all of " : "some of ") + new TreeSet<>(kinds));
+            disk.files().forEach((name, file) -> {
+                // The notice of a migration is no snapshot.
+                if (kinds.contains(file.handle.kind())
+                        && (areAll || life.oneIn(2) || name.equals(newest))
+                        && !MoveNotice.isAny(file.bytes)) {
+                    disk.remove(name);
+                }
+            });
+            life.model.expectBack();
+            return damaged(life);
+        }
+    },
+    /** The storage is restored from a snapshot of its own, with the record of that time. */
+    SET_BACK {
+        @Override
+        void prepare(Simulation life) {
+            life.earlierDisk = life.machine.disk.copy();
+            life.night();
+            nightWithoutKills(life);
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            life.machine.disk.setBackTo(life.earlierDisk);
+            return damaged(life);
+        }
+    },
+    /** All listings of the snapshots are wrong in the same way, in one of the two repositories. */
+    WRONG_LISTINGS {
+        @Override
+        void prepare(Simulation life) {
+            life.earlierDisk = life.machine.disk.copy();
+            nightWithoutKills(life);
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            WrongAnswers.Mistake mistake = life.anyOf(WrongAnswers.Mistake.OF_LISTINGS);
+            boolean isOuter = life.oneIn(2);
+            life.note("listings", mistake + (isOuter ? "" : " of volumes"));
+            FakeDisk earlier = life.earlierDisk;
+            life.machine.answers = () -> new WrongAnswers(
+                    question -> Optional.of(mistake)
+                            .filter(_ -> question.subject().isListing()
+                                    && question.subject().kind() == FileKind.SNAPSHOT
+                                    && question.subject().disk().equals(earlier.path)
+                                    && question.subject().directory().isEmpty() == isOuter),
+                    Map.of(earlier.path, earlier));
+            return _ -> life.machine.answers = WrongAnswers::none;
+        }
     };
 
     /** The faults that can be added to any other. */
@@ -187,15 +261,22 @@ enum Fault {
     }
 
     boolean destroysFiles() {
-        return this == LOST_VOLUMES || this == LOST_FILE || this == DAMAGED_FILE;
+        return this == LOST_VOLUMES
+                || this == LOST_FILE
+                || this == DAMAGED_FILE
+                || this == VANISHED_SNAPSHOTS
+                || this == SET_BACK;
     }
 
     boolean leavesRepositoryAlone() {
-        return !destroysFiles() && this != FULL_DISK;
+        return !destroysFiles() && this != FULL_DISK && this != WRONG_LISTINGS;
     }
 
     /** Whether the user must know of this fault after a scheduled run. */
     boolean mustBeHeard(Simulation life) {
+        if (this == VANISHED_SNAPSHOTS || this == SET_BACK) {
+            return true;
+        }
         if (destroysFiles()) {
             // Damage that harms nothing, or only what has expired, need not be told.
             return !life.model.first.damaged.isEmpty()
@@ -209,6 +290,13 @@ enum Fault {
         return this == FULL_DISK
                 || this == DEAD_RECORDER
                 || !(life.faults.contains(FULL_DISK) || life.model.isIndexDamaged);
+    }
+
+    /** Its forget records what killed processes have stored. */
+    private static void nightWithoutKills(Simulation life) {
+        life.hasKills = false;
+        life.night();
+        life.hasKills = true;
     }
 
     private static Repair wrongClock(Simulation life, Duration ahead) {

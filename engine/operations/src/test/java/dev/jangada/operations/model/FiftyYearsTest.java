@@ -19,9 +19,10 @@ class FiftyYearsTest extends SimulatedLives {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void theGuaranteesHoldForFiftyYears() {
+        long first = newSeed();
         liveAll(
                 Integer.getInteger("jangada.model.lives", YEARS / 2),
-                number -> live(FIRST_SEED + number, FIRST_SEED + number, life -> {
+                number -> live(first + number, first + number, life -> {
                     var deck = new ArrayDeque<Episode>();
                     while (life.age().compareTo(YEAR.multipliedBy(2)) < 0) {
                         if (deck.isEmpty()) {

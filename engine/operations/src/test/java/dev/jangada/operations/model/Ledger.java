@@ -144,6 +144,40 @@ final class Ledger {
         return lost;
     }
 
+    /** Names the backups, moments and volume backups that exist now and restore what was promised. It changes nothing in this ledger. */
+    List<String> restorable(Machine machine) {
+        var names = new ArrayList<String>();
+        try (var restorer = new Restorer(machine.observer(disk), new HashMap<>())) {
+            for (Backup backup : restorer.backups()) {
+                Promise promise = backups.get(backup.original());
+                if (promise != null) {
+                    restorer.compare(backup, promise.truth());
+                    assertThat(otherVolumes(restorer, promise, new AsOf.OfBackup(backup)))
+                            .as(promise.name())
+                            .isEmpty();
+                    names.add(promise.name());
+                }
+            }
+            List<Window> windows = restorer.log().windows();
+            moments.forEach((point, promise) -> window(windows, point).ifPresent(window -> {
+                restorer.compare(point, window, promise.truth());
+                assertThat(otherVolumes(restorer, promise, new AsOf.Time(point.time())))
+                        .as(promise.name())
+                        .isEmpty();
+                names.add(promise.name());
+            }));
+            // Volume backups that a command makes have other times in each attempt.
+            restorer.volumes().all().stream()
+                    .filter(volume -> volume.origin()
+                            .backup()
+                            .filter(backups::containsKey)
+                            .isPresent())
+                    .forEach(volume -> names.add(volume.name() + " of " + volume.time() + " with "
+                            + restorer.files(volume).hashCode()));
+        }
+        return names;
+    }
+
     /** Forgets that moments were restored, because their changes or their backups were removed. */
     void rereadMoments() {
         moments.values().forEach(restored::remove);

@@ -112,8 +112,9 @@ class LockModelTest {
     @Tag("full")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void alsoForYears() throws IOException {
+        long seed = 2 * SimulatedLives.newSeed();
         for (int i = 1; i <= Integer.getInteger("jangada.model.lives", 3); i++) {
-            live(SEED + 2L * i, (life, _) -> {
+            live(seed + 2L * i, (life, _) -> {
                 lockedCopy(life);
                 years(life, Integer.getInteger("jangada.model.days", 2 * 366));
             });

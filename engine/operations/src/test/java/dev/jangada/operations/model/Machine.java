@@ -29,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The machine that runs Jangada for a fleet of one cluster, with its repositories. Each command is a new process. */
 final class Machine implements AutoCloseable {
@@ -49,6 +50,9 @@ final class Machine implements AutoCloseable {
     final Map<String, FakeDisk> copyDisks = new ConcurrentHashMap<>();
     /** Stands for the setting, which needs an s3: location. */
     volatile Optional<LockPeriod> protectFor = Optional.empty();
+
+    /** Makes the answers of the storage for each new process. */
+    volatile Supplier<WrongAnswers> answers = WrongAnswers::none;
 
     private final boolean hasFileServer;
     private final FakeTime time;
@@ -145,6 +149,7 @@ final class Machine implements AutoCloseable {
         var started = new FakeProcess(killAt);
         killAt = OptionalInt.empty();
         process = started;
+        WrongAnswers answered = answers.get();
         Optional<T> result = Optional.empty();
         try {
             result = Optional.of(command.apply(cluster(
@@ -157,7 +162,8 @@ final class Machine implements AutoCloseable {
                             "",
                             time,
                             started::onCall,
-                            true))));
+                            true,
+                            answered))));
         } catch (RuntimeException e) {
             if (!started.isKilled()) {
                 throw e;
@@ -185,7 +191,7 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    private Path home() {
+    Path home() {
         return folder.resolve("home");
     }
 

@@ -14,8 +14,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +57,12 @@ final class Model {
         REPORTED
     }
 
+    /** What a forget leaves, and the updates of one more night. */
+    private static final int MAX_RECORD_FILES = 50;
+
+    /** The names of the files that a hundred checkpoints have replaced, and the updates. */
+    private static final int MAX_RECORD_OVERHEAD_BYTES = 100_000;
+
     Ledger first;
     Ledger second;
     LastGoodCopies lastGood = new LastGoodCopies();
@@ -65,6 +74,14 @@ final class Model {
     final Set<Id> named = new HashSet<>();
 
     final Set<Id> misdated = new HashSet<>();
+    private final VolumeTruth volumeTruth = new VolumeTruth();
+
+    /** The promises of backups that are gone, for those that return. */
+    private final Map<Id, Promise> formerBackups = new HashMap<>();
+
+    private Set<Id> expectedBackups = Set.of();
+    private Map<Point, Promise> expectedMoments = Map.of();
+
     private final Machine machine;
     private final Random random;
     private final RetentionBounds bounds;
@@ -100,6 +117,11 @@ final class Model {
         try (Restorer restorer = first.open(machine)) {
             List<Backup> listed = restorer.backups();
             List<Window> windows = windows(restorer);
+            volumeTruth.add(restorer.volumes(), now);
+            listed.stream()
+                    .map(Backup::original)
+                    .filter(formerBackups::containsKey)
+                    .forEach(id -> first.backups.put(id, formerBackups.remove(id)));
             var added = new ArrayList<Promise>();
             listed.stream()
                     .filter(backup -> !first.backups.containsKey(backup.original()))
@@ -178,7 +200,14 @@ final class Model {
         var volumes = new TreeMap<String, Map<String, String>>();
         for (String volume : now.volumes().keySet()) {
             try {
-                restorer.files(volume, asOf).ifPresent(files -> volumes.put(volume, files));
+                Optional<Map<String, String>> restored = restorer.files(volume, asOf);
+                // A limit of the guarantee: with a wrong clock, it is only promised that the choice stays the same.
+                if (volumeTruth.isDatedRight(volume, restorer.volumes(), now)) {
+                    assertThat(restored)
+                            .as("guarantee 1: %s restores the last data of %s", asOf, volume)
+                            .isEqualTo(volumeTruth.last(volume, restorer.volumes()));
+                }
+                restored.ifPresent(files -> volumes.put(volume, files));
             } catch (Problem problem) {
                 assertThat(damage)
                         .as("guarantee 1: %s", problem.in(Locale.ENGLISH))
@@ -192,7 +221,10 @@ final class Model {
         Set<Id> before = Set.copyOf(first.backups.keySet());
         Set<Promise> damaged = Collections.newSetFromMap(new IdentityHashMap<>());
         damaged.addAll(first.damaged);
+        var promises = new HashMap<>(first.backups);
         List<Promise> backups = first.dropUnlistedBackups(listed);
+        promises.keySet().removeAll(first.backups.keySet());
+        formerBackups.putAll(promises);
         List<Promise> moments = first.dropUnlistedMoments(windows).stream()
                 .filter(moment -> !damaged.contains(moment))
                 .toList();
@@ -286,6 +318,48 @@ final class Model {
                         .isEmpty();
             }
             second.restoreAll(restorer, listed, windows, first.damaged::contains, random);
+        }
+    }
+
+    /** Notes what the repository has, before a fault from which all of it must return. */
+    void expectBack() {
+        expectedBackups = Set.copyOf(first.backups.keySet());
+        expectedMoments = new LinkedHashMap<>(first.moments);
+    }
+
+    /** Checks the sixth guarantee after a repair: nothing of what had vanished was deleted meanwhile. */
+    void checkIsBack() {
+        try (Restorer restorer = first.open(machine)) {
+            List<Window> windows = restorer.log().windows();
+            assertThat(first.backups.keySet())
+                    .as("guarantee 6: vanished backups return")
+                    .containsAll(expectedBackups);
+            assertThat(expectedMoments.keySet())
+                    .as("guarantee 6: vanished moments return")
+                    .allMatch(point -> Ledger.window(windows, point).isPresent());
+            first.moments.putAll(expectedMoments);
+            first.rereadMoments();
+            var _ = first.restoreAll(restorer, restorer.backups(), windows, _ -> true, random);
+            assertThat(first.damaged.stream().map(Promise::name))
+                    .as("guarantee 6: what returns has all its data")
+                    .isEmpty();
+        }
+    }
+
+    /** Checks that the records take no more space than the snapshots that exist, and a fixed amount. */
+    void checkRecordSize() {
+        Map<FileKind, IntSummaryStatistics> sizes = first.disk.files().values().stream()
+                .collect(Collectors.groupingBy(
+                        file -> file.handle.kind(), Collectors.summarizingInt(file -> file.bytes.length)));
+        long snapshots = Objects.requireNonNull(sizes.get(FileKind.SNAPSHOT)).getSum();
+        for (FileKind kind : List.of(FileKind.RECORD, FileKind.VOLUME_RECORD)) {
+            IntSummaryStatistics record = sizes.getOrDefault(kind, new IntSummaryStatistics());
+            assertThat(record.getCount())
+                    .as("guarantee 6: the number of files in %s is bounded", kind)
+                    .isLessThan(MAX_RECORD_FILES);
+            assertThat(record.getSum())
+                    .as("guarantee 6: the size of %s is bounded", kind)
+                    .isLessThan(snapshots + MAX_RECORD_OVERHEAD_BYTES);
         }
     }
 

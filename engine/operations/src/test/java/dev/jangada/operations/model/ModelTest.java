@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks the five guarantees after each step of simulated lives. See docs/design/model-test.md. */
+/** Checks the guarantees after each step of simulated lives. See docs/design/model-test.md. */
 @Tag("long")
 class ModelTest extends SimulatedLives {
     /** Two lives share the episodes, so that each is played once. */
@@ -27,21 +27,23 @@ class ModelTest extends SimulatedLives {
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {
-        liveWithCopy(List.of(List.of("COPY_KEEPS_LESS"), List.of("HEALED_FROM_COPY", "APPEND_ONLY_COPY")));
+        liveWithCopy(FIRST_SEED, List.of(List.of("COPY_KEEPS_LESS"), List.of("HEALED_FROM_COPY", "APPEND_ONLY_COPY")));
     }
 
     @Test
     @Tag("full")
     void theGuaranteesHoldInEachStoryOfACopy() {
-        liveWithCopy(List.of(
-                List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "APPEND_ONLY_COPY"),
-                List.of("COPY_KEEPS_MORE", "HEALED_FROM_COPY", "HOLD_IN_NEW_REPOSITORY")));
+        liveWithCopy(
+                newSeed(),
+                List.of(
+                        List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "APPEND_ONLY_COPY"),
+                        List.of("COPY_KEEPS_MORE", "HEALED_FROM_COPY", "HOLD_IN_NEW_REPOSITORY")));
     }
 
-    private void liveWithCopy(List<List<String>> lives) {
+    private void liveWithCopy(long seed, List<List<String>> lives) {
         liveAll(
                 lives.size(),
-                number -> live(FIRST_SEED + number, FIRST_SEED, life -> {
+                number -> live(seed + number, seed, life -> {
                     var stories = new CopyEpisodes(life, CopyModel.switchOn(life));
                     lives.get(number).forEach(name -> stories.named(name).play(life));
                 }));
@@ -55,9 +57,10 @@ class ModelTest extends SimulatedLives {
         List<Episode> episodes = Episode.all().stream()
                 .filter(episode -> episode.name().matches(System.getProperty("jangada.model.episodes", ".*")))
                 .toList();
+        long seed = newSeed();
         liveAll(
                 episodes.size(),
-                number -> live(31 * FIRST_SEED + episodes.get(number).name().hashCode(), FIRST_SEED, life -> {
+                number -> live(31 * seed + episodes.get(number).name().hashCode(), seed, life -> {
                     CopyModel.switchOn(life);
                     life.nights(2);
                     episodes.get(number).play(life);
@@ -71,11 +74,9 @@ class ModelTest extends SimulatedLives {
         List<Episode> episodes = Episode.all().stream()
                 .filter(episode -> episode.name().matches(System.getProperty("jangada.model.episodes", ".*")))
                 .toList();
+        long seed = newSeed();
         liveAll(
                 episodes.size(),
-                number -> live(
-                        31 * FIRST_SEED + episodes.get(number).name().hashCode(),
-                        FIRST_SEED,
-                        episodes.get(number)::play));
+                number -> live(31 * seed + episodes.get(number).name().hashCode(), seed, episodes.get(number)::play));
     }
 }

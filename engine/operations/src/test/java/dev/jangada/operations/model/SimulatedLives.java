@@ -30,6 +30,13 @@ abstract class SimulatedLives {
 
     static final long FIRST_SEED = Long.getLong("jangada.seed", 1);
 
+    /** Long runs would otherwise repeat the same lives for ever. */
+    static long newSeed() {
+        long seed = Long.getLong("jangada.seed", new Random().nextLong(1, 1_000_000_000));
+        System.out.println("This run has -Djangada.seed=" + seed);
+        return seed;
+    }
+
     @TempDir(factory = InMemory.class)
     Path folder;
 

@@ -67,6 +67,9 @@ final class Simulation implements AutoCloseable {
     /** Whether a copy in the settings has a fault, which fails no other step. */
     boolean isCopyFailing;
 
+    /** What the disk held before a fault that goes back to it. */
+    FakeDisk earlierDisk;
+
     private final Set<Fault> heard = EnumSet.noneOf(Fault.class);
     private final Deque<String> history = new ArrayDeque<>();
     private final Map<String, Integer> calls = new HashMap<>();
@@ -77,6 +80,7 @@ final class Simulation implements AutoCloseable {
         cluster = new FakeCluster(random, time);
         machine = new Machine(folder, time, cluster, seed % 2 == 0);
         choices = machine.choices;
+        earlierDisk = machine.disk;
         // Its own generator, so that what the checks sample does not change what happens next.
         model = new Model(machine, new Random(seed));
         alarms = new Alarms(machine);
@@ -194,6 +198,7 @@ final class Simulation implements AutoCloseable {
             model.damage = Model.Damage.REPORTED;
         }
         if (goodRunsInARow >= 2 && faults.isEmpty()) {
+            model.checkRecordSize();
             model.checkReadSince(time.now().minus(SCRUB_PERIOD).minus(Duration.ofDays(2L * choices.periodDays)));
         }
     }

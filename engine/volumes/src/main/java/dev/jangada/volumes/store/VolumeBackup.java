@@ -105,7 +105,7 @@ public record VolumeBackup(
      * @return empty if it belongs to another program
      * @throws Problem if its tags are incomplete
      */
-    static Optional<VolumeBackup> of(Id id, Snapshot snapshot) {
+    public static Optional<VolumeBackup> of(Id id, Snapshot snapshot) {
         if (!snapshot.tags().contains(VOLUME_TAG)) {
             return Optional.empty();
         }

@@ -9,15 +9,20 @@ import dev.jangada.lab.JavaCommand;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.StorageServer;
 import dev.jangada.lab.Wait;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.SharedBackends;
 import dev.jangada.repository.StorageOptions;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.BackendContract;
+import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.rest.RestServer;
+import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.play.Play;
 import dev.jangada.repository.play.Restic;
 import dev.jangada.repository.play.Scenario;
+import dev.jangada.repository.prune.PruneOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -26,12 +31,14 @@ import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +88,44 @@ class RcloneBackendTest extends BackendContract {
                 .filter(process -> process.info().command().orElse("").endsWith("/rclone"))
                 .filter(process -> process.info().commandLine().orElse("").contains(folder.toString()))
                 .toList();
+    }
+
+    /** rclone lists a directory as empty if it may not read it. For root, that needs an rclone without capabilities. */
+    @Test
+    void aPruneDeletesNothingWhileRcloneCannotListTheSnapshots() throws IOException {
+        Path program =
+                Files.writeString(Files.createDirectory(folder.resolve("bin")).resolve("rclone"), """
+                #!/bin/sh
+                PATH=${PATH#*:}
+                [ "$(id -u)" != 0 ] || exec setpriv --bounding-set=-all --inh-caps=-all rclone "$@"
+                exec rclone "$@"
+                """);
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        RepositoryLocation location = location(options(Map.of(
+                "RCLONE_CONFIG_DISK_TYPE",
+                "local",
+                "PATH",
+                program.getParent() + ":" + StorageServer.withRclone(home).get("PATH"))));
+        Path snapshots = folder.resolve("repository/snapshots");
+        try (Repository repository = Scenario.init(location)) {
+            Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
+        }
+        Files.setPosixFilePermissions(snapshots, Set.of());
+
+        try (Backend backend = location.connect();
+                Repository repository = Scenario.open(location)) {
+            assertThat(backend.modificationTimes(FileKind.SNAPSHOT))
+                    .as("what rclone lists")
+                    .isEmpty();
+            assertThatThrownBy(() -> repository.prune(PruneOptions.DEFAULT, _ -> true))
+                    .isInstanceOf(Problem.class);
+        }
+
+        Files.setPosixFilePermissions(snapshots, PosixFilePermissions.fromString("rwx------"));
+        try (Repository repository = Scenario.open(location)) {
+            assertThat(repository.snapshots().ids()).hasSize(1);
+            assertThat(repository.check(PackSelection.all()).findings()).isEmpty();
+        }
     }
 
     @Test

@@ -75,6 +75,27 @@ class AppendOnlyTest {
         }
     }
 
+    @Test
+    void whatTheServerHasLostCanBePutBackOrAcceptedWithoutDeletingAnything() throws IOException {
+        RepositoryLocation location = location(server.endpoint());
+        try (Repository repository = Scenario.init(location)) {
+            Id first = Play.save(repository, Scenario.tree(folder, 1), Optional.empty())
+                    .id();
+            Id second = Play.save(repository, Scenario.tree(folder, 2), Optional.empty())
+                    .id();
+            Files.delete(place.resolve("snapshots/" + first));
+            Files.delete(place.resolve("snapshots/" + second));
+
+            assertThat(repository.putBack(Set.of(first))).containsExactly(first);
+            assertThat(repository.acceptLosses().vanished()).containsOnlyKeys(second);
+        }
+        try (Repository repository = Scenario.open(location)) {
+            assertThat(repository.record().requireComplete())
+                    .hasSize(1)
+                    .isEqualTo(repository.record().recorded());
+        }
+    }
+
     /** A repeated upload is refused, and must be recognized as stored. */
     @Test
     void backupsSurviveLostAnswersAndOnlyTheServerRemovesThem() throws IOException {
@@ -108,7 +129,9 @@ class AppendOnlyTest {
                     .map(StatusFile::content)
                     .contains("5");
         }
-        assertThat(place.resolve("status/locks").toFile().list()).hasSize(1);
+        assertThat(place.resolve("status/locks").toFile().list())
+                .as("one version of it, and of the documents of the two records")
+                .hasSize(3);
 
         try (Repository onServer = Play.open(place)) {
             onServer.forget(List.of(first.id()));

@@ -33,6 +33,9 @@ class RestServerLimitsTest {
         try (Repository repository = Scenario.open(location)) {
             assertThat(repository.recent().checkSupport().orElseThrow()).satisfies(problem("rest-no-recent-files"));
             assertThat(repository.recent().list()).isEmpty();
+            assertThat(repository.record().recorded())
+                    .isNotEmpty()
+                    .isEqualTo(repository.snapshots().ids());
             assertThatThrownBy(() -> repository.recent().save("0123456789abcdef-1", new byte[1]))
                     .satisfies(problem("rest-no-recent-files"));
         }

@@ -1,0 +1,252 @@
+package dev.jangada.repository.record;
+
+import dev.jangada.concurrent.Workers;
+import dev.jangada.files.AtomicFile;
+import dev.jangada.files.PrivateFiles;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.backend.MissingFileException;
+import dev.jangada.repository.backend.Payload;
+import dev.jangada.repository.backend.rest.RestMessage;
+import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.BulkDeletion;
+import dev.jangada.repository.documents.DamageReason;
+import dev.jangada.repository.documents.EncryptedFiles;
+import dev.jangada.repository.documents.StatusFile;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.MalformedException;
+import dev.jangada.repository.format.RecordFile;
+import dev.jangada.repository.versions.OldVersions;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the files of one record, in the storage and in a copy on this machine. Thread-safe. */
+public final class RecordFiles {
+
+    private static final int MAX_LISTINGS = 3;
+
+    private final EncryptedFiles storage;
+    private final FileKind kind;
+    private final Optional<Path> local;
+    private final Map<Id, RecordFile> known = new ConcurrentHashMap<>();
+    private @Nullable RecordState state;
+    private boolean keepsLocalCopy;
+
+    /**
+     * Makes no request.
+     *
+     * @param storage the outer repository, without a cache
+     * @param kind {@link FileKind#RECORD} or {@link FileKind#VOLUME_RECORD}
+     * @param local the directory of this machine for the records of the repository; empty to remember nothing
+     */
+    public RecordFiles(EncryptedFiles storage, FileKind kind, Optional<Path> local) {
+        this.storage = storage;
+        this.kind = kind;
+        this.local = local.map(directory -> directory.resolve(name()));
+    }
+
+    private String name() {
+        return kind == FileKind.RECORD ? "record" : "volumerecord";
+    }
+
+    RecordFile.Builder newFile() {
+        return new RecordFile.Builder(storage.key());
+    }
+
+    /** The record as it was last read, with what this process has written since. */
+    synchronized RecordState last() {
+        return state == null ? read() : state;
+    }
+
+    /** Reads the record, and keeps a copy on this machine from now on. Commands that only read backups leave no files. */
+    synchronized RecordState readAndKeep() {
+        if (!keepsLocalCopy) {
+            keepsLocalCopy = true;
+            state = null;
+        }
+        return read();
+    }
+
+    /** Reads the record again. That takes one listing, and a request for each file that is new to this machine. */
+    synchronized RecordState read() {
+        readLocal();
+        for (int listings = 1; ; listings++) {
+            Set<Id> listed = Set.copyOf(unlessDenied(() -> storage.list(kind), List.of()));
+            Predicate<Id> isNeeded = RecordState.replacedBy(known.values())
+                    .or(known::containsKey)
+                    .negate();
+            Workers.forEach(
+                    listed.stream().filter(isNeeded).toList(), storage.backend().connections(), this::load);
+            // A listed file is missing if another client has just replaced it.
+            RecordState read = remember(listed);
+            if (!read.isDamaged() || listings == MAX_LISTINGS) {
+                return read;
+            }
+        }
+    }
+
+    private void load(Id name) {
+        try {
+            known.put(name, RecordFile.parse(name, storage.backend().load(handle(name)), storage.key()));
+        } catch (MalformedException | MissingFileException countsAsDamaged) {
+            return;
+        } catch (Problem problem) {
+            if (!BackendErrors.isPermissionDenied(problem)) {
+                var _ = DamageReason.ofOrThrow(problem);
+            }
+        }
+    }
+
+    /** Makes the valid files the ones that this process and this machine know. */
+    private RecordState remember(Set<Id> listed) {
+        Set<Id> before = Set.copyOf(known.keySet());
+        if (state != null
+                && state.listed().equals(listed)
+                && state.files().size() == before.size()
+                && known.values().containsAll(state.files())) {
+            return state;
+        }
+        state = RecordState.of(known.values(), listed);
+        known.values().retainAll(new HashSet<>(state.files()));
+        local.filter(_ -> keepsLocalCopy).ifPresent(directory -> writeLocal(directory, before));
+        return state;
+    }
+
+    private void readLocal() {
+        for (File file : local.map(directory -> directory.toFile().listFiles((_, name) -> Handle.isName(name)))
+                .orElse(new File[0])) {
+            Id name = Id.parse(file.getName());
+            try {
+                if (!known.containsKey(name)) {
+                    known.put(name, RecordFile.parse(name, Files.readAllBytes(file.toPath()), storage.key()));
+                }
+            } catch (IOException | MalformedException loadedFromTheStorage) {
+                file.delete();
+            }
+        }
+    }
+
+    /** Another process may have added files meanwhile, so only those are deleted that were found to be obsolete. */
+    private void writeLocal(Path directory, Set<Id> judged) {
+        try {
+            for (RecordFile file : known.values()) {
+                Path copy = directory.resolve(file.name().toString());
+                if (!Files.exists(copy)) {
+                    PrivateFiles.createDirectories(directory);
+                    AtomicFile.replace(copy, file.bytes());
+                }
+            }
+            for (Id name : judged) {
+                if (!known.containsKey(name)) {
+                    Files.deleteIfExists(directory.resolve(name.toString()));
+                }
+            }
+        } catch (IOException likeAMachineWithoutState) {
+            return;
+        }
+    }
+
+    /** Whether the storage shows in another way that it has had a record. */
+    boolean hasExisted() {
+        return isAnnounced() || new OldVersions(storage.backend()).hideAny(kind);
+    }
+
+    private boolean isAnnounced() {
+        return unlessDenied(
+                () -> StatusFile.load(storage.backend()::load, name() + ".json").isPresent(), false);
+    }
+
+    /** Stores the status document that outlasts the files, unless it exists. */
+    void announce() {
+        if (!isAnnounced()) {
+            var _ = isAccepted(() -> StatusFile.save(
+                    storage.backend(),
+                    name() + ".json",
+                    "{\"formatVersion\":1}",
+                    storage.key().derive("jangada status")));
+        }
+    }
+
+    /**
+     * Adds a file. If the storage cannot hold a record, only this machine has it.
+     *
+     * @throws Problem if it fails otherwise; then the file does not count
+     */
+    synchronized void add(RecordFile file) {
+        keepsLocalCopy = true;
+        var listed = new HashSet<>(last().listed());
+        if (isAccepted(() -> storage.backend().save(handle(file.name()), Payload.of(file.bytes())))) {
+            listed.add(file.name());
+            if (file.isCheckpoint()) {
+                announce();
+                deleteReplaced(file, listed);
+            }
+        }
+        known.put(file.name(), file);
+        var _ = remember(listed);
+    }
+
+    /** Adds a file for which the storage has no space. {@link #upload} stores it later. */
+    synchronized void addLocally(RecordFile file) {
+        keepsLocalCopy = true;
+        Set<Id> listed = last().listed();
+        known.put(file.name(), file);
+        var _ = remember(listed);
+    }
+
+    /** Stores the valid files that the storage lacks, the checkpoints last, so that the record never looks more complete than it is. */
+    synchronized void upload() {
+        RecordState now = last();
+        now.files().stream()
+                .filter(file -> !now.listed().contains(file.name()))
+                .sorted(Comparator.comparing(RecordFile::isCheckpoint))
+                .forEach(this::add);
+    }
+
+    private void deleteReplaced(RecordFile checkpoint, Set<Id> listed) {
+        List<Id> replaced = listed.stream()
+                .filter(RecordState.replacedBy(List.of(checkpoint)))
+                .toList();
+        if (BulkDeletion.delete(storage.backend(), kind, replaced) == 0) {
+            replaced.forEach(listed::remove);
+        }
+    }
+
+    private Handle handle(Id name) {
+        return Handle.of(kind, name.toString());
+    }
+
+    /** Earlier releases worked with permissions and servers that allow only restic's directories. */
+    private static boolean isAccepted(Runnable save) {
+        return unlessDenied(
+                () -> {
+                    save.run();
+                    return true;
+                },
+                false);
+    }
+
+    private static <T> T unlessDenied(Supplier<T> request, T otherwise) {
+        try {
+            return request.get();
+        } catch (Problem problem) {
+            if (BackendErrors.isPermissionDenied(problem) || problem.message() == RestMessage.REST_NO_SUBDIRECTORIES) {
+                return otherwise;
+            }
+            throw problem;
+        }
+    }
+}

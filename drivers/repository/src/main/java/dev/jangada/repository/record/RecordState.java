@@ -1,0 +1,82 @@
+package dev.jangada.repository.record;
+
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.RecordFile;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the files of a record said when they were read.
+ *
+ * @param files the valid ones
+ * @param listed the names of all files in the storage
+ * @param isDamaged whether a valid file could not be read
+ * @param snapshots the snapshots that must exist
+ */
+record RecordState(List<RecordFile> files, Set<Id> listed, boolean isDamaged, Set<Id> snapshots) {
+
+    /** For so many generations, a checkpoint can tell whether it includes a file that only some machine still has. */
+    private static final int HISTORY_GENERATIONS = 100;
+
+    private static final int NAME_DIGITS = 16;
+
+    /** @param known the files of the storage that could be read, and those of this machine */
+    static RecordState of(Collection<RecordFile> known, Set<Id> listed) {
+        Predicate<Id> isReplaced = replacedBy(known);
+        long oldest = generation(known) - HISTORY_GENERATIONS;
+        List<RecordFile> valid = known.stream()
+                .filter(file -> !isReplaced.test(file.name()))
+                .filter(file -> listed.contains(file.name()) || file.generation() >= oldest)
+                .toList();
+        Set<Id> snapshots = valid.stream().flatMap(RecordFile::stored).collect(Collectors.toCollection(HashSet::new));
+        valid.forEach(file -> file.removed().forEach(snapshots::remove));
+        Set<Id> read = valid.stream().map(RecordFile::name).collect(Collectors.toSet());
+        return new RecordState(valid, listed, !listed.stream().allMatch(isReplaced.or(read::contains)), snapshots);
+    }
+
+    /** Tells the names of the files that some others make obsolete. */
+    static Predicate<Id> replacedBy(Collection<RecordFile> files) {
+        Set<String> replaced = files.stream()
+                .flatMap(file -> file.replaces().keySet().stream())
+                .collect(Collectors.toSet());
+        return name -> replaced.contains(prefix(name));
+    }
+
+    private static String prefix(Id name) {
+        return name.toString().substring(0, NAME_DIGITS);
+    }
+
+    private static long generation(Collection<RecordFile> files) {
+        return files.stream()
+                .filter(RecordFile::isCheckpoint)
+                .mapToLong(RecordFile::generation)
+                .max()
+                .orElse(0);
+    }
+
+    /** The generation of the newest checkpoint; 0 without one. */
+    long generation() {
+        return generation(files);
+    }
+
+    boolean hasCheckpoint() {
+        return generation() > 0;
+    }
+
+    /** Ends a file as the checkpoint that replaces all of these. */
+    RecordFile next(RecordFile.Builder snapshots) {
+        long next = generation() + 1;
+        var replaces = new HashMap<String, Long>();
+        files.forEach(file -> file.replaces().forEach((name, when) -> replaces.merge(name, when, Math::max)));
+        replaces.values().removeIf(when -> when < next - HISTORY_GENERATIONS);
+        Stream.concat(listed.stream(), files.stream().map(RecordFile::name))
+                .forEach(name -> replaces.put(prefix(name), next));
+        return snapshots.checkpoint(next, replaces);
+    }
+}

@@ -1,0 +1,290 @@
+package dev.jangada.repository.record;
+
+import static dev.jangada.repository.play.Scenario.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.concurrent.Workers;
+import dev.jangada.repository.KeyMigration;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.NodeAttributes;
+import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.lock.LockTiming;
+import dev.jangada.repository.play.FileTree;
+import dev.jangada.repository.play.Play;
+import dev.jangada.repository.play.Restic;
+import dev.jangada.repository.prune.PruneOptions;
+import dev.jangada.repository.prune.PruneResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordOfSnapshotsTest {
+
+    @TempDir
+    private Path folder;
+
+    private Path storage;
+    private int saved;
+
+    @BeforeEach
+    void create() {
+        storage = folder.resolve("repository");
+        Play.init(storage).close();
+    }
+
+    /** @param machine the name of its state directory; empty for a Pod, which has none */
+    private <T> T on(String machine, Function<Repository, T> work) {
+        RepositoryOptions options = Play.options()
+                .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofNanos(1)));
+        try (Repository repository = Repository.open(
+                new LocalBackend(storage),
+                Play.passphrase(),
+                machine.isEmpty() ? options : options.withRecords(folder.resolve(machine)))) {
+            return work.apply(repository);
+        }
+    }
+
+    private Id save(Repository repository) {
+        try (var writer = repository.write(Optional.empty())) {
+            writer.root()
+                    .file("file", NodeAttributes.of(0600, Instant.EPOCH), FileTree.noise(new Random(saved++), 100));
+            return writer.finish(Play.snapshot("test")).id();
+        }
+    }
+
+    private SnapshotLosses losses(String machine) {
+        return on(machine, repository -> repository.record().losses());
+    }
+
+    private static PruneResult prune(Repository repository) {
+        return repository.prune(new PruneOptions(0, 0), _ -> true).orElseThrow();
+    }
+
+    private void assertPruneRefuses(String machine) throws IOException {
+        List<Path> packs = files("data");
+        assertThatThrownBy(() -> on(machine, RecordOfSnapshotsTest::prune))
+                .satisfies(problem("snapshots-not-accounted-for"));
+        assertThat(files("data")).isEqualTo(packs);
+    }
+
+    private List<Path> files(String directory) throws IOException {
+        if (Files.notExists(storage.resolve(directory))) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(storage.resolve(directory))) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private void delete(String... paths) throws IOException {
+        for (String path : paths) {
+            for (Path file : files(path)) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "workstation"})
+    void aVanishedSnapshotKeepsItsDataAndIsPutBack(String machine) throws IOException {
+        Id lost = on(machine, this::save);
+        delete("snapshots");
+        on(machine, this::save);
+
+        assertThat(losses(machine).vanished()).containsOnlyKeys(lost);
+        assertPruneRefuses(machine);
+
+        assertThat(this.<Set<Id>>on(machine, repository -> repository.putBack(Set.of(lost))))
+                .containsExactly(lost);
+        on(machine, RecordOfSnapshotsTest::prune);
+        assertThat(on(machine, repository -> repository.snapshots().all()).values())
+                .extracting(Snapshot::original)
+                .containsExactly(Optional.of(lost), Optional.empty());
+        assertThat(on(machine, repository -> repository.check(PackSelection.all()))
+                        .findings())
+                .isEmpty();
+    }
+
+    @Test
+    void aSnapshotWithoutItsDataIsNotPutBackAndItsLossCanBeAccepted() throws IOException {
+        Id lost = on("", this::save);
+        delete("snapshots", "data");
+        on("", this::save);
+
+        assertThat(this.<Set<Id>>on("", repository -> repository.putBack(Set.of(lost))))
+                .isEmpty();
+        assertThat(on("", Repository::acceptLosses).vanished()).containsOnlyKeys(lost);
+
+        assertThat(losses("").isEmpty()).isTrue();
+        assertThat(on("", RecordOfSnapshotsTest::prune).removedPacks()).isPositive();
+    }
+
+    @Test
+    void aMachineRemembersTheRecordThatHasVanishedWithTheSnapshotsAndStoresItAgain() throws IOException {
+        Id lost = on("workstation", this::save);
+        delete("snapshots", "record", "status");
+        on("workstation", this::save);
+
+        assertThat(losses("").vanished()).containsOnlyKeys(lost);
+    }
+
+    /** The new backup must not make the repository look like one of an earlier release. */
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshots record", "snapshots record status", "record"})
+    void aPodNoticesThatTheRecordHasVanished(String directories) throws IOException {
+        on("", this::save);
+        delete(directories.split(" ", -1));
+        on("", this::save);
+
+        assertThat(losses("").isRecordLost()).isTrue();
+        assertPruneRefuses("");
+
+        on("", Repository::acceptLosses);
+        assertThat(losses("").isEmpty()).isTrue();
+    }
+
+    @Test
+    void aDamagedRecordIsLostUnlessAMachineHasItsCopy() throws IOException {
+        on("workstation", this::save);
+        for (Path file : files("record")) {
+            Files.write(file, new byte[] {1, 2, 3});
+        }
+
+        assertPruneRefuses("");
+        on("workstation", RecordOfSnapshotsTest::prune);
+        assertThat(losses("").isEmpty()).isTrue();
+    }
+
+    @Test
+    void aStorageThatWasSetBackIsNoticedEvenAfterOthersHaveGoneOnWithIt() throws IOException {
+        on("workstation", this::save);
+        List<Path> earlier = files("");
+        Id lost = on("workstation", this::save);
+        for (Path file : files("")) {
+            if (!earlier.contains(file)) {
+                Files.delete(file);
+            }
+        }
+        for (int night = 0; night < 3; night++) {
+            on("", this::save);
+            on("", RecordOfSnapshotsTest::prune);
+        }
+
+        assertThat(losses("workstation").vanished()).containsOnlyKeys(lost);
+    }
+
+    /** After 100 generations, the checkpoints no longer name the files that the absent machine has. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 105})
+    void whatOtherMachinesRemoveIsNoLossAndTheRecordStaysSmall(int nights) throws IOException {
+        Id last = on("laptop", this::save);
+        for (int night = 0; night < nights; night++) {
+            Id old = last;
+            last = on("server", repository -> {
+                Id id = save(repository);
+                var _ = repository.forget(List.of(old));
+                prune(repository);
+                return id;
+            });
+        }
+
+        assertThat(losses("laptop").isEmpty()).isTrue();
+        assertThat(files("record"))
+                .singleElement()
+                .satisfies(file -> assertThat(Files.size(file)).isLessThan(5000));
+        assertThat(Stream.concat(files("../laptop").stream(), files("../server").stream()))
+                .hasSize(2);
+    }
+
+    @Test
+    void writersThatBeginTheRecordAtTheSameTimeAreAllInIt() throws IOException {
+        Set<Id> ids = ConcurrentHashMap.newKeySet();
+        Workers.forEach(List.of("", "one", "two", "three"), 4, machine -> ids.add(on(machine, this::save)));
+        assertThat(losses("").isEmpty()).isTrue();
+        delete("snapshots");
+
+        assertThat(losses("").vanished()).containsOnlyKeys(ids);
+    }
+
+    @Test
+    void aRepositoryOfAnEarlierReleaseGetsARecordOfWhatItHas() throws IOException {
+        Id old = on("", this::save);
+        delete("record", "status");
+        assertThat(losses("").isEmpty()).isTrue();
+
+        on("", this::save);
+        delete("snapshots/" + old);
+
+        assertThat(losses("").vanished()).containsOnlyKeys(old);
+    }
+
+    @Test
+    void theRecordOfTheVolumesOutlastsTheirDirectoryAndFollowsAMigration() throws IOException {
+        on("", repository -> save(repository.createNested()));
+        Set<Id> moved = on("", repository -> {
+            KeyMigration migration = repository.nestedKeyMigration();
+            migration.move(KeyMigration.Listener.NONE);
+            migration.deleteOld();
+            assertThat(repository.nestedRecord().orElseThrow().losses().isEmpty())
+                    .isTrue();
+            return repository.nested().orElseThrow().snapshots().ids();
+        });
+        delete("volumes", "volume-data");
+
+        assertThat(on("", repository -> repository.nestedRecord().orElseThrow().losses())
+                        .vanished())
+                .containsOnlyKeys(moved);
+    }
+
+    @Test
+    void aMigrationDoesNotDeleteTheDataOfAVanishedVolumeBackup() throws IOException {
+        Id lost = on("", repository -> save(repository.createNested()));
+        on("", repository -> save(repository.createNested()));
+        delete("volumes/snapshots/" + lost);
+
+        assertThatThrownBy(() -> on("", repository -> {
+                    repository.nestedKeyMigration().move(KeyMigration.Listener.NONE);
+                    return true;
+                }))
+                .satisfies(problem("snapshots-not-accounted-for"));
+    }
+
+    @Test
+    @Tag("lab")
+    @Tag("short")
+    void resticChecksTheRepositoryAndOnlyItsRemovalsNeedToBeAccepted() throws IOException {
+        Id tagged = on("", this::save);
+        Id removed = on("", this::save);
+        Restic restic = Restic.on(storage, Play.PASSPHRASE);
+        restic.mustCheckClean();
+
+        restic.must("tag", "--add", "mine", tagged.toString());
+        assertThat(losses("").isEmpty()).isTrue();
+        restic.must("forget", "--prune", removed.toString());
+        assertThat(losses("").vanished()).containsOnlyKeys(removed);
+
+        on("", Repository::acceptLosses);
+        on("", RecordOfSnapshotsTest::prune);
+        restic.mustCheckClean();
+    }
+}

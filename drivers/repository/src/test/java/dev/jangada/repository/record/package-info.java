@@ -1,0 +1,5 @@
+/** Tests of the record of snapshots. */
+@NullMarked
+package dev.jangada.repository.record;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package dev.jangada.operations.catalog;
+
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.backup.verify.VanishedSnapshots;
+import dev.jangada.operations.Cluster;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
+import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.record.SnapshotLosses;
+import dev.jangada.volumes.store.VolumeBackup;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares both parts of a repository with their records of the snapshots that must exist. */
+public record RecordedSnapshots(Cluster cluster, Repository repository) {
+
+    /** The losses of both parts. */
+    public VanishedSnapshots vanished() {
+        return vanished(repository.record().losses(), new OpenDamage(volumeLosses()));
+    }
+
+    private VanishedSnapshots vanished(SnapshotLosses outer, OpenDamage volumes) {
+        return VanishedSnapshots.of(repository.location(), outer, volumes);
+    }
+
+    /**
+     * What has vanished, and what to do; empty if nothing has.
+     *
+     * @param volumes has the {@link #volumeLosses}, which were just determined
+     */
+    public Optional<Problem> problem(OpenDamage volumes) {
+        return vanished(repository.record().losses(), volumes).problem(cluster.hints()::command);
+    }
+
+    /** What has vanished from both parts, and what to do; empty if nothing has. */
+    public Optional<Problem> problem() {
+        return vanished().problem(cluster.hints()::command);
+    }
+
+    /** The losses of the volume data, with one entry for each volume, as the damage log has them. */
+    public Set<KnownDamage.Loss> volumeLosses() {
+        return named(repository.nestedRecord().map(RecordOfSnapshots::losses).orElse(SnapshotLosses.NONE));
+    }
+
+    private static Set<KnownDamage.Loss> named(SnapshotLosses losses) {
+        return Stream.concat(
+                        losses.vanished().entrySet().stream().map(entry -> name(entry.getKey(), entry.getValue())),
+                        losses.isRecordLost() ? Stream.of("") : Stream.empty())
+                .map(name -> LossKind.VANISHED_VOLUME.loss(name, "", name))
+                .collect(Collectors.toSet());
+    }
+
+    private static String name(Id id, Snapshot snapshot) {
+        try {
+            return VolumeBackup.of(id, snapshot)
+                    .map(volume -> volume.name().toString())
+                    .orElseGet(id::brief);
+        } catch (Problem tagsChangedWithRestic) {
+            return id.brief();
+        }
+    }
+
+    /**
+     * Accepts the losses of both parts.
+     *
+     * @return what was accepted
+     */
+    public VanishedSnapshots accept() {
+        try (var _ = repository.listingTwice()) {
+            return vanished(repository.acceptLosses(), new OpenDamage(named(repository.acceptNestedLosses())));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.jangada.operations.maintenance;
+
+import dev.jangada.backup.changes.ChangeLogHealing;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Writes snapshot files again from the record of snapshots. Their data is still there, because no prune has run since they were lost. */
+final class HealFromRecord {
+
+    private final Repository repository;
+    private final Consumer<Problem> warn;
+    private int files;
+
+    HealFromRecord(Repository repository, Consumer<Problem> warn) {
+        this.repository = repository;
+        this.warn = warn;
+    }
+
+    /** How many were put back. */
+    int files() {
+        return files;
+    }
+
+    /** Puts back the vanished snapshots whose data is complete. */
+    void vanished() {
+        RepairRepository.parts(repository)
+                .forEach(part -> putBack(part, part.record().losses().vanished().keySet()));
+    }
+
+    /** Does what is left after the copies have supplied what they have. */
+    void rest() {
+        for (Repository part : RepairRepository.parts(repository)) {
+            Set<Id> unreadable = ConcurrentHashMap.newKeySet();
+            var _ = part.snapshots().all((id, _) -> unreadable.add(id));
+            if (!unreadable.isEmpty() && !part.isAppendOnly()) {
+                part.forget(putBack(part, unreadable)).ifPresent(warn);
+            }
+        }
+        Map<Id, Snapshot> left = repository.record().losses().vanished();
+        // No copy has the audit records about this repository, but their summaries are in the snapshot files.
+        left.forEach((id, snapshot) -> EvidenceEntry.of(id, snapshot)
+                .ifPresent(entry -> new EvidenceStore(repository).addSummary(entry, snapshot)));
+        List<Id> replaced = left.entrySet().stream()
+                .filter(lost -> EvidenceEntry.of(lost.getKey(), lost.getValue()).isPresent()
+                        || ChangeLogHealing.isContinued(repository, lost.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        repository.record().remove(replaced, () -> files += replaced.size());
+    }
+
+    private Set<Id> putBack(Repository part, Set<Id> snapshots) {
+        Set<Id> done = snapshots.isEmpty() ? Set.of() : part.putBack(snapshots);
+        files += done.size();
+        return done;
+    }
+}

@@ -1,0 +1,214 @@
+package dev.jangada.operations.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.model.WrongAnswers.Mistake;
+import dev.jangada.operations.model.WrongAnswers.Question;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * The sixth guarantee, systematically. Each command that deletes runs once with true answers, which tells what it asks the storage and what it
+ * keeps. It then runs again from the same state for each question and each way in which the answer can be wrong.
+ */
+@Tag("long")
+class WrongAnswersTest extends SimulatedLives {
+
+    /** Questions about single files are too many, and alike: so many of each subject are tried, evenly spread. */
+    private static final int MAX_LOADS = 12;
+
+    private static final int SAMPLE = 10;
+
+    /** What is special about the repositories or the machine. */
+    enum Setting {
+        USUAL,
+        /** As in a Pod, with a snapshot that has vanished and must still be there to put back. */
+        WITHOUT_STATE_AFTER_A_LOSS,
+        /** As an earlier release has left them. */
+        WITHOUT_RECORD,
+        /** With files whose versions are about to expire. */
+        LOCKED_BUCKET
+    }
+
+    private static Map<String, Function<Cluster, ?>> commands(Simulation life) {
+        var commands = new LinkedHashMap<String, Function<Cluster, ?>>();
+        commands.put(
+                "backup forget",
+                cluster -> Commands.forget(cluster, ForgetBackups.Request.byPolicy(RetentionPolicy.NONE)));
+        var named = ForgetBackups.Request.byIds(
+                        List.of(life.model.first.backups.firstEntry().getKey().toString()))
+                .withForce(true);
+        commands.put("backup forget ID", cluster -> Commands.forget(cluster, named));
+        commands.put("backup prune", Commands::prune);
+        commands.put("repository repair", Commands::repair);
+        commands.put("repository migrate", Commands::migrate);
+        commands.put("fold", cluster -> new FakeRecorder(life.cluster).catchUp(cluster, true));
+        commands.put("schedule run", Commands::scheduleRun);
+        return commands;
+    }
+
+    @Test
+    void aSampleOfWrongAnswersLosesNothing() {
+        check(FIRST_SEED, List.of(Setting.USUAL), SAMPLE);
+    }
+
+    /** {@code -Djangada.model.episodes=REGEX} selects settings and commands, such as {@code USUAL.*prune}. */
+    @Test
+    @Tag("full")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void noWrongAnswerLosesAnything() {
+        check(newSeed(), List.of(Setting.values()), Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));
+    }
+
+    private void check(long seed, List<Setting> settings, int sample) {
+        liveAll(
+                settings.size(),
+                number -> live(seed, seed, life -> {
+                    var trial = new Trial(life, settings.get(number));
+                    var failures = new ArrayList<String>();
+                    commands(life).forEach((name, command) -> {
+                        String title = settings.get(number) + " " + name;
+                        if (title.matches(System.getProperty("jangada.model.episodes", ".*"))) {
+                            failures.addAll(trial.run(title, command, sample));
+                        }
+                    });
+                    assertThat(failures)
+                            .as("guarantee 6: a wrong answer loses nothing")
+                            .isEmpty();
+                }));
+    }
+
+    /** One state with backups, moments and volume data in both repositories, some of which the rules are about to remove. */
+    private static final class Trial {
+
+        private final Simulation life;
+        private final Setting setting;
+        private final List<Ledger> ledgers;
+        private final Map<Path, FakeDisk> earlier = new HashMap<>();
+        private final List<Runnable> reset = new ArrayList<>();
+
+        Trial(Simulation life, Setting setting) {
+            this.life = life;
+            this.setting = setting;
+            CopyModel copy = CopyModel.switchOn(life);
+            this.ledgers = List.of(life.model.first, copy.ledger);
+            life.choices.keepLast = 3;
+            copy.rules.keepLast = 3;
+            if (setting == Setting.LOCKED_BUCKET) {
+                ledgers.forEach(ledger -> new LockModel(life, ledger.disk));
+                life.longNights(7);
+            }
+            life.choices.pruneDays = 30;
+            life.nights(2);
+            ledgers.forEach(ledger -> earlier.put(ledger.disk.path, ledger.disk.copy()));
+            life.night();
+            life.time.pass(Duration.ofDays(setting == Setting.LOCKED_BUCKET ? Simulation.LONG_PERIOD_DAYS : 1));
+            life.cluster.work();
+            life.record();
+            life.choices.keepLast = 2;
+            life.choices.pruneDays = 1;
+            copy.rules.keepLast = 2;
+            FakeDisk disk = life.machine.disk;
+            if (setting == Setting.WITHOUT_STATE_AFTER_A_LOSS) {
+                disk.remove(Handle.of(
+                                FileKind.SNAPSHOT,
+                                life.model.first.backups.lastEntry().getKey().toString())
+                        .path());
+                // The copy must not hide that its data was deleted.
+                life.choices.copies = () -> "";
+            } else if (setting == Setting.WITHOUT_RECORD) {
+                ledgers.forEach(ledger -> ledger.disk.files().keySet().stream()
+                        .filter(name -> name.contains("record/") || name.matches("status/(volume)?record.json"))
+                        .forEach(ledger.disk::remove));
+            }
+            Map<Path, byte[]> home = setting == Setting.USUAL || setting == Setting.LOCKED_BUCKET
+                    ? Folders.read(life.machine.home())
+                    : Map.of();
+            reset.add(() -> Folders.restore(life.machine.home(), home));
+            for (Ledger ledger : ledgers) {
+                FakeDisk saved = ledger.disk.copy();
+                reset.add(() -> ledger.disk.setBackTo(saved));
+                ledger.disk.bucket.ifPresent(bucket -> reset.add(bucket.saveState()));
+            }
+        }
+
+        /** Returns the failures. */
+        List<String> run(String title, Function<Cluster, ?> command, int sample) {
+            WrongAnswers truthful = WrongAnswers.none();
+            Set<String> kept = whatIsKept(command, truthful);
+            assertThat(kept).as("what %s keeps", title).hasSizeGreaterThan(ledgers.size());
+            var cases = new ArrayList<Map.Entry<Question, Mistake>>();
+            truthful.asked().forEach((subject, count) -> {
+                int step = subject.call().equals("load") ? Math.ceilDiv(count, MAX_LOADS) : 1;
+                for (int number = 0; number < count; number += step) {
+                    for (Mistake mistake : subject.isListing() ? Mistake.OF_LISTINGS : List.of(Mistake.NOT_FOUND)) {
+                        cases.add(Map.entry(new Question(subject, number), mistake));
+                    }
+                }
+            });
+            Collections.shuffle(cases, life.random);
+            var failures = new ArrayList<String>();
+            for (Map.Entry<Question, Mistake> wrong : cases.subList(0, Math.min(sample, cases.size()))) {
+                var answers = new WrongAnswers(
+                        question -> Optional.of(wrong.getValue()).filter(_ -> question.equals(wrong.getKey())),
+                        earlier);
+                try {
+                    var lost = new TreeSet<>(kept);
+                    lost.removeAll(whatIsKept(command, answers));
+                    assertThat(lost).as("what is lost").isEmpty();
+                } catch (AssertionError | RuntimeException e) {
+                    failures.add(title + ", " + wrong + ": " + e);
+                }
+                life.counts.merge(title, answers.given(), Integer::sum);
+            }
+            return failures;
+        }
+
+        /** Runs a command, and then with true answers what would delete the data that it has left unprotected. */
+        private Set<String> whatIsKept(Function<Cluster, ?> command, WrongAnswers answers) {
+            reset.forEach(Runnable::run);
+            life.machine.answers = () -> answers;
+            tryTo(command);
+            life.machine.answers = WrongAnswers::none;
+            if (setting == Setting.WITHOUT_STATE_AFTER_A_LOSS) {
+                tryTo(Commands::prune);
+                tryTo(Commands::repair);
+            }
+            tryTo(Commands::prune);
+            var kept = new HashSet<String>();
+            ledgers.forEach(ledger -> ledger.restorable(life.machine)
+                    .forEach(name -> kept.add(name + " in " + ledger.disk.path.getFileName())));
+            return kept;
+        }
+
+        /** A command may refuse to work, but only with a message for the user. */
+        private void tryTo(Function<Cluster, ?> command) {
+            try {
+                var _ = life.machine.run(command);
+            } catch (Problem refusal) {
+                return;
+            }
+        }
+    }
+}
