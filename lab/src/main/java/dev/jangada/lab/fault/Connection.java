@@ -4,6 +4,7 @@ import dev.jangada.kube.model.Json;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -77,12 +78,12 @@ final class Connection implements Closeable {
         return switch (fault) {
             case Fault.BreakBefore _ -> false;
             case Fault.Refuse refuse -> refuse(refuse, head);
+            case Fault.Answer(String json) -> respond(head, "200 OK", "", json);
             case Fault.Nothing _, Fault.LoseAnswer _, Fault.CutAnswer _, Fault.Delay _ -> pass(head, entry, fault);
         };
     }
 
     private boolean refuse(Fault.Refuse refuse, Head head) throws IOException {
-        client.copy(Body.ofRequest(head), OutputStream.nullOutputStream());
         String body = Json.object()
                 .put("kind", "Status")
                 .put("apiVersion", "v1")
@@ -94,8 +95,13 @@ final class Connection implements Closeable {
         String retryAfter = refuse.retryAfter().isZero()
                 ? ""
                 : "Retry-After: " + refuse.retryAfter().toSeconds() + "\r\n";
-        write("HTTP/1.1 " + refuse.status() + " " + refuse.reason() + "\r\nContent-Type: application/json\r\n"
-                + retryAfter + "Content-Length: " + body.length() + "\r\n\r\n"
+        return respond(head, refuse.status() + " " + refuse.reason(), retryAfter, body);
+    }
+
+    private boolean respond(Head head, String status, String headers, String body) throws IOException {
+        client.copy(Body.ofRequest(head), OutputStream.nullOutputStream());
+        write("HTTP/1.1 " + status + "\r\nContent-Type: application/json\r\n"
+                + headers + "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n"
                 + (head.word(0).equals("HEAD") ? "" : body));
         return head.keepsOpen();
     }
@@ -178,7 +184,7 @@ final class Connection implements Closeable {
     }
 
     private void write(String text) throws IOException {
-        client.out().write(text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        client.out().write(text.getBytes(StandardCharsets.UTF_8));
         client.out().flush();
     }
 

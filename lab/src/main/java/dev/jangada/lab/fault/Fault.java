@@ -27,6 +27,9 @@ public sealed interface Fault {
         }
     }
 
+    /** The proxy answers in the server's place with status 200 and a JSON document; the server does not get the request. */
+    record Answer(String json) implements Fault {}
+
     /** The connection breaks before the server gets the request. */
     record BreakBefore() implements Fault {}
 
