@@ -264,7 +264,7 @@ class ReleasedUnattendedTest {
     }
 
     /** Today's answer may have further fields. */
-    private static Stream<String> changedValues(String path, JsonNode released, JsonNode today) {
+    static Stream<String> changedValues(String path, JsonNode released, JsonNode today) {
         if (released.isObject() && today.isObject()) {
             return released.propertyStream()
                     .flatMap(field ->

@@ -1,0 +1,310 @@
+package dev.jangada.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.UserFolders;
+import dev.jangada.kube.model.Json;
+import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.Parts;
+import dev.jangada.lab.Ports;
+import dev.jangada.operations.fleet.UserFleet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Holds, a copy, volume data with its own key, stored settings and the recovery sheet of a released version open whole, without a server.
+ * {@code src/test/released/make-protected} made the files with that version, and says what they are.
+ */
+class ReleasedProtectionTest {
+
+    private static final Path RELEASED = Path.of("src/test/released/v4");
+    private static final String STATE = "state/jangada/fleets/a63f89e5/shop";
+    private static final String SETTINGS = "config/jangada/clusters/shop/jangada.yaml";
+    private static final String PASSPHRASE = "config/jangada/shop.passphrase";
+    private static final String COPY_PASSPHRASE = "config/jangada/shop.copy-0fa044f9.passphrase";
+
+    /** A copy's retention reads the times of files, which Git does not keep. */
+    private static final FileTime WRITTEN = FileTime.from(Instant.parse("2026-12-31T00:14:00Z"));
+
+    private Path home;
+    private Path state;
+
+    /** The five backups, oldest first, with their IDs in the first repository. */
+    private List<String> backups;
+
+    @BeforeEach
+    void copy(@TempDir Path target) throws IOException {
+        home = target;
+        var folders = new UserFolders(environment(home));
+        for (Path file : ReleasedFolder.files(RELEASED)) {
+            String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+            if (file.startsWith(RELEASED.resolve("config"))) {
+                // The machine has no access to the hosts.
+                content = content.replaceAll("(?m)^hosts:\n(  .*\n)*", "").replace("/srv/released", home.toString());
+            }
+            write(home.resolve(RELEASED.relativize(file)), content);
+        }
+        // The name of the state folder depends on the path of the settings.
+        state = new UserFleet(folders).member(Optional.of("shop")).stateFolder(folders);
+        PrivateFiles.createDirectories(state.resolveSibling(""));
+        Files.move(home.resolve(STATE), state);
+        write(home.resolve("private/admin.conf"), """
+                {apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}],
+                 clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d"}}], users: [{name: u, user: {token: t}}]}
+                """.formatted(Ports.free()));
+        write(
+                home.resolve("sheet"),
+                lines("config/jangada/shop.recovery-sheet.txt").get(5).strip());
+        backups = lines("truth/backups");
+    }
+
+    @Test
+    void everyAnswerHasTheSameValues() throws IOException {
+        useCheapKeys();
+        for (String line : lines("answers/commands")) {
+            String[] words = line.split(" ", 2);
+            var released = (ObjectNode) released("answers/" + words[0] + ".json");
+            // Audit records expire.
+            released.remove("removedEvidence");
+            assertThat(ReleasedUnattendedTest.changedValues("", released, json(words[1])))
+                    .as(line)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void everyBackupIsWhatKubectlAndFindSaw() throws IOException {
+        useCheapKeys();
+        assertThat(backups).hasSize(5);
+        for (String backup : backups) {
+            assertObjects(backup, backup, "");
+            assertVolume(backup, backup, "");
+        }
+        assertCopyIsWhole(lines("truth/backups-in-copy"));
+        assertThat(output("repository check --read-data")).contains("intact");
+        assertThat(output("repository check --read-data -r copy1")).contains("intact");
+    }
+
+    @Test
+    void forgetAndPruneKeepWhatIsHeld() throws IOException {
+        useCheapKeys();
+
+        output("backup forget --keep-last 1 --yes");
+        output("backup prune --yes");
+
+        assertThat(ids("")).containsExactly(backups.get(1), backups.getLast());
+        for (String backup : ids("")) {
+            assertObjects(backup, backup, "");
+            assertVolume(backup, backup, "");
+        }
+        // The held files outlive the backup that they belong to.
+        JsonNode holds = json("backup forget --dry-run").path("holds");
+        assertThat(holds.findValuesAsText("subject")).containsExactly("objects", "shop/uploads");
+        assertVolume(backups.get(2), holds.at("/1/source").asText().substring("backup:".length()), "");
+        assertThat(output("repository check --read-data")).contains("intact");
+    }
+
+    @Test
+    void theCopyKeepsWhatIsHeldAndDoesNotGetWhatHasExpired() throws IOException {
+        useCheapKeys();
+        List<String> before = ids(" -r copy1");
+
+        output("backup copy");
+        assertThat(ids(" -r copy1")).isEqualTo(before);
+
+        output("backup forget -r copy1 --yes");
+        output("backup prune -r copy1 --yes");
+        assertThat(ids(" -r copy1")).contains(before.getFirst(), before.getLast());
+        assertObjects(backups.get(1), before.getFirst(), " -r copy1");
+        JsonNode holds = json("backup forget -r copy1 --dry-run").path("holds");
+        assertVolume(backups.get(2), holds.at("/1/source").asText().substring("backup:".length()), " -r copy1");
+
+        // Only the list has kept the others out.
+        Files.delete(home.resolve("copy/status/expired.json"));
+        output("backup copy");
+        assertThat(ids(" -r copy1")).hasSameSizeAs(backups);
+    }
+
+    @Test
+    void statusReadsTheHoldsAndBothRecordsOfTheCopy() throws IOException {
+        useCheapKeys();
+        String row = "/protection/second-copy/copies/0";
+        JsonNode released = released("answers/status.json");
+        Path lag = state.resolve("schedule/jangada-shop@lag-copy1.json");
+        var attempt = (ObjectNode) Json.mapper().readTree(lag.toFile());
+
+        Files.delete(lag);
+        JsonNode status = status();
+        assertThat(ReleasedUnattendedTest.changedValues("", released.at(row), status.at(row)))
+                .isEmpty();
+        assertThat(ReleasedUnattendedTest.changedValues("", released.path("holds"), status.path("holds")))
+                .isEmpty();
+        assertThat(status.path("findings").findValuesAsText("code")).contains("objects-held", "volume-held");
+
+        // The file counts only if it is newer than the audit record.
+        write(
+                lag,
+                attempt.put("attemptedAt", WRITTEN.toString())
+                        .put("good", false)
+                        .toString());
+        assertThat(status().at(row + "/state").asText()).isEqualTo("failing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repository", "copy"})
+    void theSheetRestoresTheSettingsOnANewMachine(String location, @TempDir Path machine) throws IOException {
+        // With --new-cluster, the setup does not look for the cluster at its stored address. It ends when it finds no
+        // other one.
+        CliResult setup = run(
+                machine,
+                "setup -r %s --password-file %s --new-cluster --kubeconfig %s --no-schedule --yes"
+                        .formatted(home.resolve(location), home.resolve("sheet"), home.resolve("private/admin.conf")));
+
+        assertThat(setup.code()).as(setup.out() + setup.err()).isEqualTo(2);
+        // Paths are fitted to the machine, and what nobody has confirmed becomes a comment.
+        assertThat(Files.readAllLines(machine.resolve(SETTINGS)))
+                .map(line -> line.replaceFirst("^# ", ""))
+                .containsAll(lines("truth/settings.yaml").stream()
+                        .filter(line -> !line.contains("/srv/released"))
+                        .map(line -> line.replaceFirst("^# ", ""))
+                        .toList())
+                .anyMatch(line -> line.contains("url: ")
+                        && line.contains(home.resolve(location).toString()));
+        assertThat(machine.resolve(SETTINGS).resolveSibling("kubeconfig"))
+                .content()
+                .contains("https://10.185.90.10:6443", "client-key-data");
+        CliResult verified = run(machine, "backup verify --volumes");
+        assertThat(verified.code()).as(verified.err()).isZero();
+        assertThat(verified.out()).contains("volume data is intact");
+    }
+
+    @Test
+    @Tag("lab")
+    void resticChecksEverythingWithTheSheetAfterAPrune() {
+        for (String location : List.of("", " -r copy1")) {
+            output("backup forget --keep-last 1 --yes" + location);
+            output("backup prune --yes" + location);
+        }
+
+        for (String directory : List.of("repository", "repository/volume-data", "copy", "copy/volumes")) {
+            List<String> restic = List.of(
+                    Parts.path("restic").toString(),
+                    "-r",
+                    home.resolve(directory).toString(),
+                    "-p",
+                    home.resolve("sheet").toString(),
+                    "--no-cache",
+                    "check",
+                    "--read-data");
+            assertThat(CommandResult.of(restic, new byte[0]).orFail())
+                    .as(directory)
+                    .contains("no errors were found");
+        }
+    }
+
+    /** @param originals the IDs that its backups have in the first repository */
+    private void assertCopyIsWhole(List<String> originals) throws IOException {
+        List<String> ids = ids(" -r copy1");
+        assertThat(ids).hasSameSizeAs(originals).hasSize(3);
+        for (int i = 0; i < ids.size(); i++) {
+            assertObjects(originals.get(i), ids.get(i), " -r copy1");
+            assertVolume(originals.get(i), ids.get(i), " -r copy1");
+        }
+    }
+
+    private void assertObjects(String truth, String backup, String location) throws IOException {
+        ObjectNode data = Json.object();
+        json("get configmaps -n shop -l app=shop --from backup:" + backup + location)
+                .path("items")
+                .forEach(item -> data.set(item.at("/metadata/name").asText(), item.path("data")));
+        assertThat(data).as(backup).isEqualTo(released("truth/configmaps-" + truth + ".json"));
+    }
+
+    private void assertVolume(String truth, String backup, String location) throws IOException {
+        Path directory = Files.createTempDirectory(home, "volume").resolve("files");
+        output("volumes restore shop/uploads --from backup:" + backup + " --to-dir " + directory + location);
+        List<String> sums =
+                List.of("sh", "-c", "cd \"$0\" && find . -type f -exec sha256sum {} +", directory.toString());
+        assertThat(CommandResult.of(sums, new byte[0]).orFail().lines())
+                .as(backup)
+                .containsExactlyInAnyOrderElementsOf(lines("truth/volume-" + truth + ".txt"));
+    }
+
+    /** The sheet's keys go, because each command would try them before the cheap ones. */
+    private void useCheapKeys() throws IOException {
+        for (String line : lines("config/jangada/shop.recovery-sheet-keys")) {
+            Path repository = home.resolve(line.substring(line.lastIndexOf('/') + 1));
+            Files.delete(repository.resolve("keys").resolve(line.substring(0, line.indexOf(' '))));
+        }
+        CheapKey.replaceIn(home.resolve("repository"), lines(PASSPHRASE).getFirst());
+        CheapKey.replaceIn(home.resolve("copy"), lines(COPY_PASSPHRASE).getFirst());
+    }
+
+    private List<String> ids(String location) throws IOException {
+        return json("backup list" + location)
+                .path("backups")
+                .valueStream()
+                .map(backup -> backup.path("id").asText().substring(0, 8))
+                .toList();
+    }
+
+    private JsonNode status() throws IOException {
+        return Json.mapper().readTree(run(home, "status -o json").out());
+    }
+
+    private JsonNode json(String command) throws IOException {
+        return Json.mapper().readTree(output(command + " -o json"));
+    }
+
+    private String output(String command) {
+        CliResult ran = run(home, command);
+        assertThat(ran.code()).as(command + "\n" + ran.out() + ran.err()).isZero();
+        return ran.out();
+    }
+
+    private static CliResult run(Path home, String command) {
+        return CliResult.withEnvironment(environment(home), false, command.split(" "));
+    }
+
+    private static Map<String, String> environment(Path home) {
+        return Map.of(
+                "HOME",
+                home.toString(),
+                "XDG_CONFIG_HOME",
+                home.resolve("config").toString(),
+                "XDG_STATE_HOME",
+                home.resolve("state").toString());
+    }
+
+    private static void write(Path file, String content) throws IOException {
+        PrivateFiles.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, content, StandardCharsets.ISO_8859_1);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        Files.setLastModifiedTime(file, WRITTEN);
+    }
+
+    private static List<String> lines(String file) throws IOException {
+        return Files.readAllLines(RELEASED.resolve(file));
+    }
+
+    private static JsonNode released(String file) throws IOException {
+        return Json.mapper().readTree(RELEASED.resolve(file).toFile());
+    }
+}
