@@ -4,10 +4,12 @@ import dev.jangada.kube.cluster.client.ApiClient;
 import dev.jangada.kube.cluster.client.ApiStatusException;
 import dev.jangada.kube.cluster.client.RetryMode;
 import dev.jangada.kube.model.Coverage;
+import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindCatalog;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ObjectSink;
 import dev.jangada.kube.model.ObjectSource;
@@ -216,6 +218,17 @@ public final class LiveSource implements ObjectSource {
             }
             throw api.problems().of(e, kind.resourceName());
         }
+    }
+
+    /**
+     * Reads one object through a list. A proxy can answer any request with "not found", but a list that succeeds states that the object
+     * does not exist. Use it where the absence of an object permits a deletion.
+     */
+    public Optional<KubeObject> getByList(ResourceKind kind, String namespace, String name) {
+        Selection named = Selection.ALL
+                .withNamespaces(namespace.isEmpty() ? List.of() : List.of(Glob.of(namespace)), List.of())
+                .withSelectors(LabelSelector.ALL, FieldSelector.of("metadata.name=" + name));
+        return findAny(kind, named, _ -> true);
     }
 
     private Optional<KubeObject> one(ResourceKind kind, String namespace, String name) throws ApiStatusException {

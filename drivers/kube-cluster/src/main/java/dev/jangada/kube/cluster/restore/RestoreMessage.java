@@ -64,6 +64,7 @@ public enum RestoreMessage implements Message, Coded {
     UNDOES("undoes"),
     CHANGED_SINCE("changed-since"),
     NOT_EMPTY("not-empty"),
+    CONTENT_UNKNOWN("content-unknown"),
     WEBHOOK_DOWN("webhook-down"),
     WEBHOOKS_UNKNOWN("webhooks-unknown"),
     OBSTACLES("obstacles"),

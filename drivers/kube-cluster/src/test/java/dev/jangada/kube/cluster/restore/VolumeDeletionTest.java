@@ -11,15 +11,23 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.fault.Fault;
 import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Faults;
+import dev.jangada.lab.fault.WrongAnswer;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.problem.Problem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of volumes when something is deleted: no data goes with it. */
 @Standalone
 class VolumeDeletionTest extends VolumeTarget {
+
+    private static final List<WrongAnswer.Type> ABSENT = List.of(WrongAnswer.Type.NOT_FOUND, WrongAnswer.Type.EMPTY);
 
     @Test
     void pruningKeepsTheDataAndUndoBringsBackTheClaim() {
@@ -197,6 +205,143 @@ class VolumeDeletionTest extends VolumeTarget {
                         .at("/spec/persistentVolumeReclaimPolicy")
                         .asText())
                 .isEqualTo("Retain");
+    }
+
+    @Test
+    void noWrongAnswerLetsAPvcGoBeforeItsVolumeIsRetained() {
+        assertThat(restoring.run(pair("unseen"), cluster, in("unseen")).failures())
+                .isEmpty();
+        isSettled("unseen");
+
+        restoreWithWrongAnswers(
+                FakeSource.of(Made.namespace("unseen")),
+                workloadsIn("unseen").with(Set.of(RestoreFlag.PRUNE, RestoreFlag.PRUNE_VOLUMES)),
+                "pv-unseen");
+    }
+
+    @Test
+    void noWrongAnswerLetsAStatefulSetGoBeforeItsVolumeIsRetained() {
+        String volume = createWithVolume(statefulSet("owner", "whenDeleted"));
+        until(() -> claim("owner", "data-db-0").at("/metadata").has("ownerReferences"), "the claim is owned");
+
+        restoreWithWrongAnswers(
+                FakeSource.of(Made.namespace("owner")), workloadsIn("owner").with(Set.of(RestoreFlag.PRUNE)), volume);
+    }
+
+    @Test
+    void noWrongAnswerLetsAStatefulSetShrinkBeforeItsVolumeIsRetained() {
+        ObjectNode set = statefulSet("shrunk", "whenScaled");
+        String volume = createWithVolume(set);
+        set.withObjectProperty("spec").put("replicas", 0);
+
+        restoreWithWrongAnswers(
+                FakeSource.of(Made.namespace("shrunk"), set),
+                workloadsIn("shrunk").with(ExistingPolicy.REPLACE),
+                volume);
+    }
+
+    private RestoreOptions workloadsIn(String namespace) {
+        return in(namespace)
+                .with(in(namespace)
+                        .selection()
+                        .withKinds(List.of(Glob.of("persistentvolumeclaims"), Glob.of("statefulsets")), List.of()));
+    }
+
+    private void restoreWithWrongAnswers(FakeSource source, RestoreOptions options, String volume) {
+        var deletions = new AtomicInteger();
+        try (FaultProxy proxy = FaultProxy.before(cluster)) {
+            int trials = WrongAnswer.forEachRead(
+                    api, read -> read.path().matches(".*/(persistentvolume|statefulset).*"), ABSENT, wrong -> {
+                        api.patch(VOLUMES + volume, policyPatch("Delete", "null"));
+                        Plan plan = restoring.plan(source, cluster, options);
+                        var policies = new CopyOnWriteArrayList<String>();
+
+                        applyToVolumesOnly(
+                                plan,
+                                source,
+                                proxy,
+                                wrong,
+                                () -> policies.add(volume(volume)
+                                        .at("/spec/persistentVolumeReclaimPolicy")
+                                        .asText()));
+
+                        deletions.addAndGet(policies.size());
+                        assertThat(policies).doesNotContain("Delete");
+                    });
+            assertThat(trials).isGreaterThan(1);
+        }
+        assertThat(deletions).hasPositiveValue();
+    }
+
+    @Test
+    void noWrongAnswerLetsAnUndoDeleteANamespaceWithAPvcOfTheUser() {
+        FakeSource source = FakeSource.of(Made.namespace("filled"));
+        Plan plan = restoring.plan(source, cluster, in("filled"));
+        FakeSource saved = Restoring.saved(plan, cluster);
+        assertThat(restoring.apply(plan, source, cluster).failures()).isEmpty();
+        Plan undo = restoring.planUndo(plan, saved, cluster.kubeconfig());
+        assertThat(undo.header().count(Action.DELETE)).isOne();
+        api.post("/api/v1/namespaces/filled/persistentvolumeclaims", Made.claim("filled", "mine", "none"));
+
+        try (FaultProxy proxy = FaultProxy.before(cluster)) {
+            proxy.inject(Faults.next(
+                            1,
+                            new Fault.Answer(
+                                    "{\"kind\": \"PersistentVolumeClaimList\", \"apiVersion\": \"v1\", \"metadata\": {\"resourceVersion\": \"1\"}, \"items\": []}"))
+                    .where(request -> request.path().endsWith("/filled/persistentvolumeclaims")));
+
+            assertThat(restoring
+                            .apply(undo, saved, proxy.kubeconfig(), Duration.ofMillis(500))
+                            .failures())
+                    .extracting(failure -> failure.reason().code())
+                    .containsExactly(RestoreMessage.NOT_EMPTY.code());
+        }
+    }
+
+    @Test
+    void anUndoKeepsANamespaceWhileAnApiCannotSayWhatItHasThere() {
+        FakeSource source = FakeSource.of(Made.namespace("unlisted"));
+        Plan plan = restoring.plan(source, cluster, in("unlisted"));
+        FakeSource saved = Restoring.saved(plan, cluster);
+        assertThat(restoring.apply(plan, source, cluster).failures()).isEmpty();
+        String services = "/apis/apiregistration.k8s.io/v1/apiservices";
+        api.post(services, Made.yaml("""
+                {apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.down.example.com},
+                 spec: {group: down.example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 1,
+                        insecureSkipTLSVerify: true, service: {namespace: default, name: down}}}"""));
+        try {
+            until(() -> !hasAllApis(), "the API is known to be down");
+
+            assertThat(restoring.undo(plan, saved, cluster).failures())
+                    .extracting(failure -> failure.reason().code())
+                    .containsExactly("content-unknown");
+        } finally {
+            api.delete(services + "/v1.down.example.com");
+            until(this::hasAllApis, "the API is gone");
+        }
+    }
+
+    private boolean hasAllApis() {
+        try (var live = Restoring.open(cluster)) {
+            return live.coverage().complete();
+        }
+    }
+
+    /** Applies a plan, and runs an action in place of each write that is not to a PV, so that the objects serve for the next trial too. */
+    private void applyToVolumesOnly(
+            Plan plan, ObjectSource source, FaultProxy proxy, WrongAnswer wrong, Runnable instead) {
+        proxy.inject(wrong.faults().or(request -> {
+            if (!request.isWrite() || request.path().startsWith(VOLUMES)) {
+                return Fault.NONE;
+            }
+            instead.run();
+            return new Fault.Refuse(403, "Forbidden", Duration.ZERO);
+        }));
+        try {
+            var _ = restoring.apply(plan, source, proxy.kubeconfig());
+        } catch (Problem stopped) {
+            // A restore may stop at a wrong answer.
+        }
     }
 
     /** A proxy that runs an action after a restore has read a volume, and before the server gets its patch. */

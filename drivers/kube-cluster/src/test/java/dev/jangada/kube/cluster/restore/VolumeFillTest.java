@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.Planner;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.Standalone;
+import dev.jangada.lab.fault.Fault;
+import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Request;
+import dev.jangada.lab.fault.WrongAnswer;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.lab.volume.FakeProvisioner;
 import dev.jangada.lab.volume.ProvisionedVolume;
@@ -22,7 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -535,6 +543,42 @@ final class VolumeFillTest extends VolumeDataTarget {
         assertThat(api.get(volume).at("/spec/persistentVolumeReclaimPolicy").asText())
                 .isEqualTo("Retain");
         assertThat(files.contents).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void noWrongAnswerLetsAPvcGoBeforeItsVolumeWithFilesIsRetained() {
+        post(Made.yaml(
+                "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: by-name}, provisioner: %s, parameters: {pathPattern: '${.PVC.name}'}}",
+                DRIVER));
+        files.newVolumesHaveFiles = true;
+        var numbers = new AtomicInteger();
+        Predicate<Request> ofVolume = read -> read.path().startsWith("/api/v1/persistentvolumes/pvc-");
+        try (FaultProxy proxy = FaultProxy.before(cluster);
+                LiveSource target = Restoring.open(proxy.kubeconfig())) {
+            int trials = WrongAnswer.forEachRead(api, ofVolume, List.of(WrongAnswer.Type.NOT_FOUND), wrong -> {
+                String namespace = "survivor-" + numbers.incrementAndGet();
+                FakeSource source = backup(namespace, "by-name", "data");
+                post(Made.namespace(namespace));
+                Plan plan = plan(source, namespace);
+                var policies = new CopyOnWriteArrayList<String>();
+                proxy.inject(wrong.faults().or(request -> {
+                    if (request.method().equals("DELETE") && request.path().contains("/persistentvolumeclaims/")) {
+                        String volume =
+                                api.get(request.path()).at("/spec/volumeName").asText();
+                        policies.add(api.get("/api/v1/persistentvolumes/" + volume)
+                                .at("/spec/persistentVolumeReclaimPolicy")
+                                .asText());
+                    }
+                    return Fault.NONE;
+                }));
+
+                var _ = apply(plan, source, target, TIMEOUT);
+
+                assertThat(policies).containsOnly("Retain");
+            });
+            assertThat(trials).isGreaterThan(1);
+        }
     }
 
     private void assertRestored(String namespace, int pods) {

@@ -16,6 +16,7 @@ import dev.jangada.kube.cluster.restore.target.Refusal;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.volumes.VolumeRetention;
+import dev.jangada.kube.model.Gap;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.Json;
@@ -66,7 +67,13 @@ final class ObjectDeleter {
         if (!drift.isUnchangedSincePlan(live, entry)) {
             return Optional.of(Reason.of(RestoreMessage.DRIFTED));
         }
-        Optional<ObjectKey> content = remainingContent(live);
+        List<Gap> gaps = target.source().coverage().gaps();
+        if (live.groupKind().equals(RestoredKinds.NAMESPACE) && !gaps.isEmpty()) {
+            return Optional.of(
+                    Reason.of(RestoreMessage.CONTENT_UNKNOWN, gaps.getFirst().name()));
+        }
+        // One empty list must not delete a namespace or a CRD with everything in it.
+        Optional<ObjectKey> content = remainingContent(live).or(() -> remainingContent(live));
         if (content.isPresent()) {
             return Optional.of(Reason.of(RestoreMessage.NOT_EMPTY, content.get().toString()));
         }

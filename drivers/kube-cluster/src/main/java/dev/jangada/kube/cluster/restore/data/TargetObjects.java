@@ -49,7 +49,10 @@ final class TargetObjects {
 
     Optional<KubeObject> find(ObjectKey key) {
         try {
-            return target.find(kind(key), key.namespace(), key.name());
+            // A PV that is overlooked is not retained before its PVC is deleted.
+            return key.groupKind().equals(RestoredKinds.PV)
+                    ? target.findConfirmed(kind(key), "", key.name())
+                    : target.find(kind(key), key.namespace(), key.name());
         } catch (ApiStatusException failure) {
             throw refused(failure);
         }

@@ -65,23 +65,39 @@ public final class ClusterWriter {
 
     /** Deletes an object, without waiting. Does nothing if it is gone, even if another object has its name now. */
     public void delete(ResourceKind kind, String namespace, String name, String uid) {
+        delete(kind, namespace, name, Json.object().put("uid", uid));
+    }
+
+    /** Deletes an object, without waiting, and returns whether it was still exactly as it had been read. If not, it stays. */
+    public boolean deleteUnchanged(ResourceKind kind, KubeObject object) {
+        return delete(
+                kind,
+                object.namespace(),
+                object.name(),
+                Json.object().put("uid", object.uid()).put("resourceVersion", object.resourceVersion()));
+    }
+
+    private boolean delete(ResourceKind kind, String namespace, String name, ObjectNode preconditions) {
         ObjectNode options = Json.object();
         // Without it, a Job would leave its Pods behind.
         options.put("propagationPolicy", "Background");
-        options.putObject("preconditions").put("uid", uid);
-        send(
+        options.set("preconditions", preconditions);
+        return send(
                 ApiRequest.of(
                         "DELETE", ResourcePath.object(kind, namespace, name), ApiClient.JSON, Json.bytes(options)),
                 Set.of(Refusal.NOT_FOUND, Refusal.CONFLICT));
     }
 
-    private void send(ApiRequest request, Set<Integer> harmless) {
+    /** Returns false after a harmless refusal. */
+    private boolean send(ApiRequest request, Set<Integer> harmless) {
         try {
             var _ = requests.sendIdempotent(request);
+            return true;
         } catch (ApiStatusException refusal) {
             if (!harmless.contains(refusal.status())) {
                 throw live.client().problems().of(refusal, request);
             }
+            return false;
         }
     }
 }

@@ -117,6 +117,12 @@ public final class RestoreTarget {
         }
     }
 
+    /** Like {@link #find}, but a list must confirm that the object does not exist. For volumes that must be retained before a deletion. */
+    public Optional<KubeObject> findConfirmed(ResourceKind kind, String namespace, String name)
+            throws ApiStatusException {
+        return find(kind, namespace, name).or(() -> live().getByList(kind, namespace, name));
+    }
+
     /** What identifies this target in a plan. */
     public ClusterIdentity identity() {
         return ClusterIdentity.of(source);

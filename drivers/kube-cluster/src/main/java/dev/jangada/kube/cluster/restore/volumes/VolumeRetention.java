@@ -66,10 +66,10 @@ public final class VolumeRetention {
         if (claims.isEmpty() || volumes.isEmpty()) {
             return;
         }
-        Optional<KubeObject> claim = target.find(claims.get(), key.namespace(), key.name());
+        Optional<KubeObject> claim = target.findConfirmed(claims.get(), key.namespace(), key.name());
         String name = claim.map(found -> found.tree().at("/spec/volumeName").asText(""))
                 .orElse("");
-        Optional<KubeObject> volume = name.isEmpty() ? Optional.empty() : target.find(volumes.get(), "", name);
+        Optional<KubeObject> volume = name.isEmpty() ? Optional.empty() : target.findConfirmed(volumes.get(), "", name);
         if (volume.isPresent()) {
             retainVolume(volume.get(), claim.orElseThrow().uid());
         }
@@ -84,7 +84,7 @@ public final class VolumeRetention {
                 .asText("");
         Optional<ResourceKind> contents = target.kind(VolumeSnapshots.CONTENT);
         if (!content.isEmpty() && contents.isPresent()) {
-            Optional<KubeObject> found = target.find(contents.get(), "", content);
+            Optional<KubeObject> found = target.findConfirmed(contents.get(), "", content);
             if (found.isPresent()) {
                 retainContent(contents.get(), found.get());
             }
@@ -167,7 +167,7 @@ public final class VolumeRetention {
         String volume = claim.tree().path("spec").path("volumeName").asText("");
         Optional<ResourceKind> volumes = target.kind(RestoredKinds.PV);
         if (!volume.isEmpty() && volumes.isPresent()) {
-            Optional<KubeObject> found = target.find(volumes.get(), "", volume);
+            Optional<KubeObject> found = target.findConfirmed(volumes.get(), "", volume);
             // A PVC that waits for its data names a volume that is still another PVC's.
             if (found.isPresent()
                     && found.get()
