@@ -11,6 +11,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +82,11 @@ record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
 
     boolean isRunning() {
         return tree.at("/status/phase").asText().equals("Running");
+    }
+
+    /** In the phase Unknown, its containers may still be running. */
+    boolean hasEnded() {
+        return Set.of("Succeeded", "Failed").contains(tree.at("/status/phase").asText());
     }
 
     boolean isTerminating() {

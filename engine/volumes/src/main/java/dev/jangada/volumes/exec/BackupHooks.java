@@ -5,6 +5,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -21,6 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs the pre and post hooks of Pods around the reading of a volume. A post hook is written to a journal before its pre hook starts, so
@@ -150,7 +152,16 @@ public final class BackupHooks {
 
     private void finishEarlier(PendingHook pending, Consumer<LocalizedMessage> warnings) {
         Container container = pending.hook().container();
-        if (current(container.namespace(), container.pod(), pending.pod()).isEmpty()) {
+        ResourceKind pods = AnnotatedPod.kind(cluster, "Pod");
+        Predicate<KubeObject> needsHook =
+                pod -> pod.uid().equals(pending.pod()) && !AnnotatedPod.of(pod).hasEnded();
+        // Dropping the hook can leave the application locked and ends the alarm, so two answers must agree.
+        if (cluster.get(pods, container.namespace(), container.pod())
+                        .filter(needsHook)
+                        .isEmpty()
+                && cluster.getByList(pods, container.namespace(), container.pod())
+                        .filter(needsHook)
+                        .isEmpty()) {
             pending.delete();
         } else if (finish(pending, false, warnings)) {
             warnings.accept(LocalizedMessage.of(AnnotationMessage.HOOK_RAN_LATE, container.podName()));

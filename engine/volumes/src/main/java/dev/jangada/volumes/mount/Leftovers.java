@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Deletes the {@link TemporaryObjects} of runs that were killed, and never those of a run that is alive. */
 public final class Leftovers {
@@ -27,6 +30,10 @@ public final class Leftovers {
 
     private final VolumeApi api;
     private final Consumer<Problem> warnings;
+
+    /** The runs of this machine that hold their journals. They are alive even if an outage has kept them from renewing their objects. */
+    private final Set<String> alive = new HashSet<>();
+
     private int deleted;
 
     private Leftovers(VolumeApi api, Consumer<Problem> warnings) {
@@ -56,10 +63,13 @@ public final class Leftovers {
         synchronized (TemporaryObjects.OPEN_JOURNALS) {
             for (JournalFolder folder : folders.list()) {
                 JsonNode header = Journal.first(folder.journal()).orElseGet(Json::object);
-                if (header.path("cluster").asText("?").equals(TemporaryObjects.cluster(api))
-                        && !TemporaryObjects.OPEN_JOURNALS.contains(folder)
-                        && !folder.isRunning()
-                        && removeAll(folder, header.path("run").asText())) {
+                if (!header.path("cluster").asText("?").equals(TemporaryObjects.cluster(api))) {
+                    continue;
+                }
+                String run = header.path("run").asText();
+                if (TemporaryObjects.OPEN_JOURNALS.contains(folder) || folder.isRunning()) {
+                    alive.add(run);
+                } else if (removeAll(folder, run)) {
                     folders.remove(folder);
                 }
             }
@@ -75,7 +85,7 @@ public final class Leftovers {
                 if (line.path("kind").asText().equals(kind.kind())) {
                     String namespace = line.path("namespace").asText();
                     isClean &=
-                            delete(new Entry(kind, namespace, line.path("name").asText()), run);
+                            delete(new Entry(kind, namespace, line.path("name").asText()), run, _ -> true);
                 }
             }
         }
@@ -83,7 +93,10 @@ public final class Leftovers {
     }
 
     private void removeAbandoned(Selection namespaces) {
-        Instant limit = api.now().minus(MAX_SILENCE);
+        Instant limit = api.now()
+                .orElseThrow(() -> new Problem(ExitCode.FAILED, MountMessage.SERVER_TIME_UNKNOWN))
+                .minus(MAX_SILENCE);
+        Predicate<JsonNode> isSilent = object -> renewed(object).isBefore(limit);
         Selection labeled = Selection.ALL
                 .withNamespaces(namespaces.namespaces(), namespaces.exceptNamespaces())
                 .withSelectors(LabelSelector.of(TemporaryObjects.RUN_LABEL), FieldSelector.ALL);
@@ -96,12 +109,14 @@ public final class Leftovers {
                 api.list(kind, labeled, found::add);
             }
             for (ObjectNode object : found) {
+                String run = VolumeApi.label(object, TemporaryObjects.RUN_LABEL);
                 // A label alone may have been copied to an object of the user.
-                if (renewed(object).isBefore(limit)
+                if (isSilent.test(object)
+                        && !alive.contains(run)
                         && TemporaryObjects.NAME_SUFFIX
                                 .matcher(VolumeApi.name(object))
                                 .find()) {
-                    var _ = delete(Entry.of(kind, object), VolumeApi.label(object, TemporaryObjects.RUN_LABEL));
+                    var _ = delete(Entry.of(kind, object), run, isSilent);
                 }
             }
         }
@@ -115,14 +130,11 @@ public final class Leftovers {
         }
     }
 
-    private boolean delete(Entry entry, String run) {
+    private boolean delete(Entry entry, String run, Predicate<JsonNode> isUnused) {
         try {
-            entry.find(api, run)
-                    .filter(object -> !VolumeApi.isTerminating(object))
-                    .ifPresent(object -> {
-                        entry.delete(api, object);
-                        deleted++;
-                    });
+            if (entry.delete(api, run, isUnused)) {
+                deleted++;
+            }
             return true;
         } catch (Problem problem) {
             warnings.accept(TemporaryObjects.notDeleted(entry, problem));

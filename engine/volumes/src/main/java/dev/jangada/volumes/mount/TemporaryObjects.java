@@ -11,12 +11,15 @@ import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -54,6 +58,7 @@ public final class TemporaryObjects implements AutoCloseable {
 
     private static final Duration RENEW_INTERVAL = Duration.ofMinutes(2);
     private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_DELETE_ATTEMPTS = 8;
     private static final int MAX_NAME_PREFIX = 40;
     private static final String RECLAIM_POLICY = "persistentVolumeReclaimPolicy";
 
@@ -77,22 +82,69 @@ public final class TemporaryObjects implements AutoCloseable {
         }
 
         /**
-         * Deletes the object. The volume of a temporary PVC goes with it, even if its storage class retains volumes. But an existing PV
-         * that the PVC was bound to by accident has somebody's data, and is retained.
+         * Deletes the object if it belongs to a run and is unused. The API server refuses that if the object is no longer as it was read.
+         *
+         * @return whether this call has deleted it
          */
-        void delete(VolumeApi api, JsonNode object) {
-            api.get(VolumeApi.PV, "", object.at("/spec/volumeName").asText(""))
-                    .filter(volume -> volume.at("/spec/claimRef/uid").asText().equals(VolumeApi.uid(object)))
-                    .ifPresent(volume -> {
-                        String policy = isProvisionedFor(volume, object) ? "Delete" : "Retain";
-                        if (!volume.at("/spec/" + RECLAIM_POLICY).asText().equals(policy)) {
-                            ObjectNode patch = Json.object();
-                            patch.putObject("spec").put(RECLAIM_POLICY, policy);
-                            api.patch(VolumeApi.PV, "", VolumeApi.name(volume), patch);
-                        }
-                    });
-            api.delete(kind, object);
+        boolean delete(VolumeApi api, String run, Predicate<JsonNode> isUnused) {
+            for (int attempt = 0; attempt < MAX_DELETE_ATTEMPTS; attempt++) {
+                Optional<ObjectNode> found =
+                        find(api, run).filter(object -> !VolumeApi.isTerminating(object) && isUnused.test(object));
+                if (found.isEmpty()) {
+                    return false;
+                }
+                if (kind.equals(VolumeApi.PVC)) {
+                    volumesOf(api, found.get()).forEach(volume -> setReclaimPolicy(api, volume, found.get()));
+                }
+                if (api.deleteUnchanged(kind, found.get())) {
+                    return true;
+                }
+            }
+            throw new Problem(ExitCode.FAILED, MountMessage.KEEPS_CHANGING);
         }
+    }
+
+    /**
+     * The PVs that the deletion of a PVC would release.
+     *
+     * @throws Problem if its PV is not found, although Kubernetes does not call the PVC lost
+     */
+    private static List<ObjectNode> volumesOf(VolumeApi api, JsonNode claim) {
+        String name = claim.at("/spec/volumeName").asText("");
+        var volumes = new ArrayList<ObjectNode>();
+        Consumer<ObjectNode> addIfBound = volume -> {
+            if (volume.at("/spec/claimRef/uid").asText().equals(VolumeApi.uid(claim))) {
+                volumes.add(volume);
+            }
+        };
+        if (name.isEmpty()) {
+            // Kubernetes binds the PV first, and then the PVC.
+            api.list(VolumeApi.PV, Selection.ALL, addIfBound);
+        } else {
+            api.get(VolumeApi.PV, "", name).ifPresent(addIfBound);
+            if (volumes.isEmpty() && !claim.at("/status/phase").asText().equals("Lost")) {
+                throw new Problem(ExitCode.FAILED, MountMessage.VOLUME_NOT_SEEN, name);
+            }
+        }
+        return volumes;
+    }
+
+    /**
+     * The volume of a temporary PVC goes with it, even if its storage class retains volumes. But an existing PV that the PVC was bound to
+     * by accident has somebody's data, and is retained.
+     */
+    private static void setReclaimPolicy(VolumeApi api, JsonNode volume, JsonNode claim) {
+        ObjectNode patch = Json.object();
+        if (!isProvisionedFor(volume, claim)) {
+            patch.putObject("spec").put(RECLAIM_POLICY, "Retain");
+        } else if (!volume.at("/spec/" + RECLAIM_POLICY).asText().equals("Delete")) {
+            patch.putObject("spec").put(RECLAIM_POLICY, "Delete");
+            // Refused if the PV has been given to another PVC since it was read.
+            patch.putObject("metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
+        } else {
+            return;
+        }
+        api.patch(VolumeApi.PV, "", VolumeApi.name(volume), patch);
     }
 
     private final VolumeApi api;
@@ -213,7 +265,7 @@ public final class TemporaryObjects implements AutoCloseable {
     private boolean remove(Entry entry, Duration timeout) {
         boolean isInterrupted = Thread.interrupted();
         try {
-            entry.find(api, run).ifPresent(object -> entry.delete(api, object));
+            var _ = entry.delete(api, run, _ -> true);
             Backoff.Pauses pauses = POLLING_BACKOFF
                     .withLimit(isInterrupted ? Duration.ZERO : timeout)
                     .start();
@@ -256,7 +308,9 @@ public final class TemporaryObjects implements AutoCloseable {
                 try {
                     ObjectNode patch = Json.object();
                     patch.withObject("/metadata/annotations")
-                            .put(RENEWED_ANNOTATION, api.now().toString());
+                            .put(
+                                    RENEWED_ANNOTATION,
+                                    api.now().orElseGet(Instant::now).toString());
                     api.patch(entry.kind(), entry.namespace(), entry.name(), patch);
                 } catch (Problem triedAgainSoon) {
                     // At worst another run deletes the object, which fails the volume that needs it.

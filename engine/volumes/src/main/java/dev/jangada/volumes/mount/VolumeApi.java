@@ -132,6 +132,11 @@ public final class VolumeApi {
         writer.delete(kind, namespace(object), name(object), uid(object));
     }
 
+    /** Deletes an object, without waiting, and returns whether it was still exactly as it had been read. If not, it stays. */
+    boolean deleteUnchanged(ResourceKind kind, ObjectNode object) {
+        return writer.deleteUnchanged(kind, KubeObject.of(object));
+    }
+
     /** The text of the newest warning event about an object; empty if there is none, or if events cannot be listed. */
     public Optional<String> lastWarning(JsonNode object) {
         var events = new ArrayList<ObjectNode>();
@@ -146,9 +151,9 @@ public final class VolumeApi {
                 .map(event -> event.path("message").asText());
     }
 
-    /** The time of the API server, which all machines that run Jangada agree on. */
-    Instant now() {
-        return new RestoreTarget(live).now().map(RestoreStart::time).orElseGet(Instant::now);
+    /** The time of the API server, which all machines that run Jangada agree on; empty if its answer has none. */
+    Optional<Instant> now() {
+        return new RestoreTarget(live).now().map(RestoreStart::time);
     }
 
     public static String name(JsonNode object) {

@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.lab.ControlPlane;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,11 @@ public final class FakeStorage implements AutoCloseable {
 
     /** Connects as the administrator; to be closed. */
     public LiveSource open() {
-        return LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"));
+        return open(cluster.kubeconfig());
+    }
+
+    static LiveSource open(Path kubeconfig) {
+        return LiveCluster.open(new KubeconfigContext(Optional.of(kubeconfig), Optional.empty(), "live"));
     }
 
     /** The hosts of all nodes except {@code no-host}. Nothing is ever connected to. */

@@ -2,6 +2,7 @@ package dev.jangada.volumes.mount;
 
 import static dev.jangada.problem.Problems.hasProblem;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,13 +14,22 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.lab.Standalone;
+import dev.jangada.lab.fault.Fault;
+import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Faults;
+import dev.jangada.lab.fault.Request;
+import dev.jangada.lab.fault.WrongAnswer;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.BackupHooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -199,5 +209,164 @@ class TemporaryObjectsTest {
                         .map(volume ->
                                 volume.at("/spec/persistentVolumeReclaimPolicy").asText()))
                 .containsExactly("Delete", "Retain", "Retain");
+    }
+
+    @Test
+    void noWrongAnswerDeletesWhatIsInUseOrReleasesAVolume(@TempDir Path state) {
+        var numbers = new AtomicInteger();
+        try (FaultProxy proxy = FaultProxy.before(storage.cluster());
+                LiveSource through = FakeStorage.open(proxy.kubeconfig())) {
+            int trials = WrongAnswer.forEachRead(
+                    storage.cluster().api(), _ -> true, List.of(WrongAnswer.Type.values()), wrong -> {
+                        String namespace = "wrong-" + numbers.incrementAndGet();
+                        var _ = storage.create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}", namespace);
+                        ObjectNode accident = silentClaim(namespace, "accident");
+                        ObjectNode alive = silentClaim(namespace, "alive");
+                        ObjectNode rescued = silentClaim(namespace, "rescued");
+                        ObjectNode unbound = volume(namespace + "-unbound", "", "Retain");
+                        ObjectNode clone = volume(namespace + "-clone", "pv.kubernetes.io/provisioned-by: d", "Retain");
+                        bind(clone, rescued);
+                        Faults faults = wrong.faults();
+                        // Since then, a PVC has got a PV of the user, a run has shown that it is alive, and the user
+                        // has taken a clone.
+                        patch(unbound, "spec: {persistentVolumeReclaimPolicy: Delete}");
+                        bind(unbound, accident);
+                        patch(alive, "metadata: {annotations: {jangada.dev/renewed: '" + Instant.now() + "'}}");
+                        patch(clone, "spec: {claimRef: {name: mine, uid: of-the-user}}");
+                        var _ = storage.patch(rescued, "/status", KubeYaml.read("status: {phase: Lost}"));
+
+                        proxy.inject(faults);
+                        var _ = Leftovers.remove(new VolumeApi(through), state, VolumeApi.in(namespace), _ -> {});
+                        var _ = Leftovers.remove(api, state, VolumeApi.in(namespace), TemporaryObjectsTest::fail);
+
+                        assertThat(names(VolumeApi.PVC, namespace)).containsExactly(VolumeApi.name(alive));
+                        assertThat(policy(unbound))
+                                .as("the PV that was bound by accident")
+                                .isEqualTo("Retain");
+                        assertThat(policy(clone))
+                                .as("the PV that the user has taken")
+                                .isEqualTo("Retain");
+                    });
+            assertThat(trials).isGreaterThan(20);
+        }
+    }
+
+    /** Kubernetes binds in two steps, the PV first. */
+    @Test
+    void aVolumeThatIsHalfBoundIsRetained(@TempDir Path state) {
+        storage.namespace("half", "");
+        ObjectNode volume = volume("half", "", "Delete");
+        reserve(volume, silentClaim("half", "data"));
+
+        assertThat(Leftovers.remove(api, state, VolumeApi.in("half"), TemporaryObjectsTest::fail))
+                .isOne();
+
+        assertThat(policy(volume)).isEqualTo("Retain");
+    }
+
+    @Test
+    void aRunThatHoldsItsJournalIsAliveEvenIfItCouldNotRenew(@TempDir Path state) {
+        try (TemporaryObjects temporary = begin(state)) {
+            HelperPod helper = helper(temporary, claimIn("outage"));
+            patch(helper.pod(), "metadata: {annotations: {jangada.dev/renewed: '2020-01-01T00:00:00Z'}}");
+
+            assertThat(Leftovers.remove(api, state, VolumeApi.in("outage"), TemporaryObjectsTest::fail))
+                    .isZero();
+        }
+    }
+
+    @Test
+    void theClockOfThisMachineDeclaresNoRunDead(@TempDir Path state) {
+        storage.namespace("timeless", "");
+        ObjectNode claim = silentClaim("timeless", "data");
+        var warnings = new ArrayList<Problem>();
+        try (FaultProxy proxy = FaultProxy.before(storage.cluster());
+                LiveSource through = FakeStorage.open(proxy.kubeconfig())) {
+            // This answer has no Date header.
+            proxy.inject(Faults.always(new Fault.Answer("{}"))
+                    .where(request -> request.path().equals("/api/v1/namespaces")));
+
+            assertThat(Leftovers.remove(new VolumeApi(through), state, VolumeApi.in("timeless"), warnings::add))
+                    .isZero();
+        }
+        assertThat(warnings).extracting(Problem::message).containsExactly(MountMessage.LEFTOVERS_UNKNOWN);
+        api.delete(VolumeApi.PVC, claim);
+    }
+
+    /** The API server has no kubelet, so a hook that is attempted stays pending. */
+    @Test
+    void noWrongAnswerDropsThePostHookOfAPodThatStillExists(@TempDir Path journal) throws IOException {
+        storage.namespace("hooks", "");
+        ObjectNode pod = storage.create(
+                "{apiVersion: v1, kind: Pod, metadata: {namespace: hooks, name: db}, spec: {containers: [{name: c, image: i}]}}");
+        Path file = journal.resolve("hook.json");
+        byte[] pending = Json.bytes(KubeYaml.read(
+                "{cluster: %s, namespace: hooks, pod: db, uid: %s, container: c, command: [unlock], timeoutMillis: 5000}"
+                        .formatted(TemporaryObjects.cluster(api), VolumeApi.uid(pod))));
+        try (FaultProxy proxy = FaultProxy.before(storage.cluster());
+                LiveSource through = FakeStorage.open(proxy.kubeconfig())) {
+            Predicate<Request> reads = request -> !request.path().endsWith("/exec");
+            int trials = WrongAnswer.forEachRead(
+                    storage.cluster().api(), reads, List.of(WrongAnswer.Type.values()), wrong -> {
+                        assertThatCode(() -> Files.write(file, pending)).doesNotThrowAnyException();
+                        var _ = storage.patch(pod, "/status", KubeYaml.read("status: {phase: Pending}"));
+                        proxy.inject(wrong.faults()
+                                .or(Faults.always(new Fault.Refuse(403, "Forbidden", Duration.ZERO))
+                                        .where(reads.negate())));
+                        var _ = storage.patch(pod, "/status", KubeYaml.read("status: {phase: Running}"));
+
+                        BackupHooks.finishPending(through, journal, _ -> {});
+
+                        assertThat(file).exists();
+                    });
+            assertThat(trials).isGreaterThan(1);
+        }
+
+        var _ = storage.patch(pod, "/status", KubeYaml.read("status: {phase: Failed}"));
+        BackupHooks.finishPending(live, journal, _ -> {});
+        assertThat(file).doesNotExist();
+
+        Files.write(file, pending);
+        api.delete(VolumeApi.POD, pod);
+        BackupHooks.finishPending(live, journal, _ -> {});
+        assertThat(file).doesNotExist();
+    }
+
+    /** A temporary PVC without a volume, of a run on another machine that has not renewed it for years. */
+    private ObjectNode silentClaim(String namespace, String run) {
+        return storage.create("""
+                {apiVersion: v1, kind: PersistentVolumeClaim,
+                 metadata: {namespace: %s, name: %s-jangada-0123abcd, labels: {jangada.dev/temporary: %2$s},
+                            annotations: {jangada.dev/renewed: '2020-01-01T00:00:00Z'}},
+                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}""", namespace, run);
+    }
+
+    private ObjectNode volume(String name, String annotations, String policy) {
+        return storage.create("""
+                {apiVersion: v1, kind: PersistentVolume, metadata: {name: %s, annotations: {%s}},
+                 spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: %s, %s}}""", name, annotations, policy, CSI);
+    }
+
+    private void reserve(ObjectNode volume, ObjectNode claim) {
+        patch(
+                volume,
+                "spec: {claimRef: {namespace: %s, name: %s, uid: %s}}"
+                        .formatted(VolumeApi.namespace(claim), VolumeApi.name(claim), VolumeApi.uid(claim)));
+    }
+
+    private void bind(ObjectNode volume, ObjectNode claim) {
+        reserve(volume, claim);
+        patch(claim, "spec: {volumeName: " + VolumeApi.name(volume) + "}");
+    }
+
+    private void patch(ObjectNode object, String yaml) {
+        var _ = storage.patch(object, "", KubeYaml.read(yaml));
+    }
+
+    private String policy(ObjectNode volume) {
+        return api.refresh(VolumeApi.PV, volume)
+                .orElseThrow()
+                .at("/spec/persistentVolumeReclaimPolicy")
+                .asText();
     }
 }
