@@ -99,7 +99,7 @@ groups:
             Nothing can be restored from it, and the next backup will fail. See why with "jangada repository info".
 
       - alert: JangadaBackupDamaged
-        expr: max by (cluster) (jangada_status_findings{code=~"verification-failed|backup-unreadable|snapshots-damaged|last-made-missing|damage-found"}) > 0
+        expr: max by (cluster) (jangada_status_findings{code=~"verification-failed|backup-unreadable|snapshots-damaged|snapshots-vanished|last-made-missing|damage-found"}) > 0
         for: 10m
         labels:
           severity: critical

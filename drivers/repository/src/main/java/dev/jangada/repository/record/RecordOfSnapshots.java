@@ -135,7 +135,7 @@ public final class RecordOfSnapshots {
                 || (listed.isEmpty() && !snapshots.list(FileKind.INDEX).isEmpty() && list().isEmpty());
     }
 
-    /** {@code restic tag} and a copy give a snapshot a new ID, which loses nothing. */
+    /** {@code restic tag} and a copy give a snapshot a new ID, which loses nothing. Those that restic has made are restic's to remove. */
     private Map<Id, Snapshot> vanished(Set<Id> absent, Set<Id> existing) {
         record Content(Id tree, Instant time, String host) {
             Content(Snapshot snapshot) {
@@ -148,8 +148,13 @@ public final class RecordOfSnapshots {
         Set<Content> there = ConcurrentHashMap.newKeySet();
         load(existing, (_, json) -> parse(json).map(Content::new).ifPresent(there::add));
         Map<Id, Snapshot> vanished = snapshots(absent);
-        vanished.values().removeIf(snapshot -> there.contains(new Content(snapshot)));
+        vanished.values().removeIf(snapshot -> !isOwn(snapshot) || there.contains(new Content(snapshot)));
         return vanished;
+    }
+
+    private static boolean isOwn(Snapshot snapshot) {
+        return Stream.concat(Stream.of(snapshot.program()), snapshot.tags().stream())
+                .anyMatch(word -> word.startsWith("jangada"));
     }
 
     private static Optional<Snapshot> parse(byte[] json) {

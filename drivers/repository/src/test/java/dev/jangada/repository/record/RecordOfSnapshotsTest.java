@@ -272,12 +272,24 @@ class RecordOfSnapshotsTest {
     @Test
     @Tag("lab")
     @Tag("short")
-    void resticChecksTheRepositoryAndOnlyItsRemovalsNeedToBeAccepted() throws IOException {
+    void resticChecksTheRepositoryAndOnlyItsRemovalOfOurSnapshotsIsALoss() throws IOException {
         Id tagged = on("", this::save);
         Id removed = on("", this::save);
         Restic restic = Restic.on(storage, Play.PASSPHRASE);
         restic.mustCheckClean();
 
+        restic.must(
+                "backup",
+                "--tag",
+                "foreign",
+                Files.writeString(folder.resolve("notes"), "text").toString());
+        on("", RecordOfSnapshotsTest::prune);
+        Id foreign = on("", repository -> repository.snapshots().all()).entrySet().stream()
+                .filter(entry -> entry.getValue().tags().contains("foreign"))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+        restic.must("forget", foreign.toString());
         restic.must("tag", "--add", "mine", tagged.toString());
         assertThat(losses("").isEmpty()).isTrue();
         restic.must("forget", "--prune", removed.toString());

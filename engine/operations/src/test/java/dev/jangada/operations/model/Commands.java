@@ -104,6 +104,12 @@ final class Commands {
         });
     }
 
+    static Renewal protect(Cluster cluster) {
+        try (Repository repository = cluster.repository().open()) {
+            return new ProtectRepository(repository).run(false);
+        }
+    }
+
     static boolean migrate(Cluster cluster) {
         return inRepository(
                 cluster,

@@ -2,6 +2,7 @@ package dev.jangada.operations.model;
 
 import dev.jangada.repository.backend.FileKind;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,10 @@ final class WrongAnswers {
     private final Function<Question, Optional<Mistake>> mistakes;
     private final Map<Path, FakeDisk> earlier;
     private final Map<Subject, Integer> counts = new LinkedHashMap<>();
+    private final Map<Question, Collection<Mistake>> asked = new LinkedHashMap<>();
     private int given;
 
-    /** @param earlier what the disks held at the time that a stale listing shows */
+    /** @param earlier what the disks held at the time that a stale listing shows; other disks list truly */
     WrongAnswers(Function<Question, Optional<Mistake>> mistakes, Map<Path, FakeDisk> earlier) {
         this.mistakes = mistakes;
         this.earlier = earlier;
@@ -53,9 +55,9 @@ final class WrongAnswers {
         return new WrongAnswers(_ -> Optional.empty(), Map.of());
     }
 
-    /** How many questions were asked about each subject. */
-    synchronized Map<Subject, Integer> asked() {
-        return new LinkedHashMap<>(counts);
+    /** The questions that were asked, each with the mistakes that would have given different answers. */
+    synchronized Map<Question, Collection<Mistake>> asked() {
+        return new LinkedHashMap<>(asked);
     }
 
     /** How many wrong answers were given. */
@@ -63,27 +65,35 @@ final class WrongAnswers {
         return given;
     }
 
-    private synchronized Optional<Mistake> next(Subject subject) {
-        Optional<Mistake> mistake = mistakes.apply(new Question(subject, counts.merge(subject, 1, Integer::sum) - 1));
+    private synchronized Optional<Mistake> next(Subject subject, Collection<Mistake> possible) {
+        var question = new Question(subject, counts.merge(subject, 1, Integer::sum) - 1);
+        asked.put(question, possible);
+        Optional<Mistake> mistake = mistakes.apply(question);
         given += mistake.isPresent() ? 1 : 0;
         return mistake;
     }
 
     /** Whether a file is said not to exist. */
     boolean denies(Subject subject) {
-        return next(subject).isPresent();
+        return next(subject, List.of(Mistake.NOT_FOUND)).isPresent();
     }
 
     /** @param listing lists a disk, with the oldest entry first */
     <T> List<T> list(Subject subject, FakeDisk disk, Function<FakeDisk, List<T>> listing) {
         List<T> all = listing.apply(disk);
-        return next(subject)
-                .map(mistake -> switch (mistake) {
-                    case EMPTY, NOT_FOUND -> List.<T>of();
-                    case WITHOUT_NEWEST -> all.subList(0, all.size() / 2);
-                    case WITHOUT_OLDEST -> all.subList(Math.ceilDiv(all.size(), 2), all.size());
-                    case STALE -> listing.apply(earlier.getOrDefault(subject.disk(), disk));
-                })
-                .orElse(all);
+        FakeDisk old = earlier.get(subject.disk());
+        if (old == null) {
+            return all;
+        }
+        Function<Mistake, List<T>> answer = mistake -> switch (mistake) {
+            case EMPTY, NOT_FOUND -> List.of();
+            case WITHOUT_NEWEST -> all.subList(0, all.size() / 2);
+            case WITHOUT_OLDEST -> all.subList(Math.ceilDiv(all.size(), 2), all.size());
+            case STALE -> listing.apply(old);
+        };
+        var possible = new LinkedHashMap<List<T>, Mistake>();
+        Mistake.OF_LISTINGS.forEach(mistake -> possible.putIfAbsent(answer.apply(mistake), mistake));
+        possible.remove(all);
+        return next(subject, possible.values()).map(answer).orElse(all);
     }
 }

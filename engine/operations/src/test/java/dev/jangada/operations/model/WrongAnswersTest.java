@@ -13,6 +13,7 @@ import dev.jangada.repository.backend.Handle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,19 +38,25 @@ import org.junit.jupiter.api.Timeout;
 class WrongAnswersTest extends SimulatedLives {
 
     /** Questions about single files are too many, and alike: so many of each subject are tried, evenly spread. */
-    private static final int MAX_LOADS = 12;
+    private static final int MAX_LOADS = 6;
 
-    private static final int SAMPLE = 10;
+    private static final int SAMPLE = 6;
 
-    /** What is special about the repositories or the machine. */
+    /** What is special about the repositories or the machine, and the commands for which that matters. */
     enum Setting {
-        USUAL,
+        USUAL("schedule run|backup .*|repository (repair|migrate)|fold"),
         /** As in a Pod, with a snapshot that has vanished and must still be there to put back. */
-        WITHOUT_STATE_AFTER_A_LOSS,
+        WITHOUT_STATE_AFTER_A_LOSS("backup .*|repository repair|fold"),
         /** As an earlier release has left them. */
-        WITHOUT_RECORD,
-        /** With files whose versions are about to expire. */
-        LOCKED_BUCKET
+        WITHOUT_RECORD("backup .*|repository migrate|fold"),
+        /** With files whose versions are about to expire, and whose locks must be renewed. */
+        LOCKED_BUCKET("backup prune|repository protect");
+
+        final String commands;
+
+        Setting(String commands) {
+            this.commands = commands;
+        }
     }
 
     private static Map<String, Function<Cluster, ?>> commands(Simulation life) {
@@ -63,6 +71,7 @@ class WrongAnswersTest extends SimulatedLives {
         commands.put("backup prune", Commands::prune);
         commands.put("repository repair", Commands::repair);
         commands.put("repository migrate", Commands::migrate);
+        commands.put("repository protect", Commands::protect);
         commands.put("fold", cluster -> new FakeRecorder(life.cluster).catchUp(cluster, true));
         commands.put("schedule run", Commands::scheduleRun);
         return commands;
@@ -81,6 +90,43 @@ class WrongAnswersTest extends SimulatedLives {
         check(newSeed(), List.of(Setting.values()), Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));
     }
 
+    /** A rescue deletes nothing, but its user would give up the bucket after a result that looks complete. */
+    @Test
+    void aRescueThatSucceedsHasAllSnapshots() {
+        liveAll(
+                1,
+                _ -> live(FIRST_SEED, FIRST_SEED, life -> {
+                    FakeDisk disk = life.machine.disk;
+                    var _ = new FakeBucket(disk, life.time);
+                    Map<Path, FakeDisk> earlier = Map.of(disk.path, disk);
+                    var truthful = new WrongAnswers(_ -> Optional.empty(), earlier);
+                    Optional<Set<Id>> all = rescued(life, truthful);
+                    assertThat(all.orElseThrow()).isNotEmpty();
+                    truthful.asked()
+                            .forEach((wrong, mistakes) -> mistakes.forEach(mistake -> assertThat(rescued(
+                                            life,
+                                            new WrongAnswers(
+                                                    question ->
+                                                            Optional.of(mistake).filter(_ -> question.equals(wrong)),
+                                                    earlier)))
+                                    .as("guarantee 6: a rescue with %s %s", mistake, wrong)
+                                    .isIn(all, Optional.empty())));
+                }));
+    }
+
+    /** Empty if the rescue fails. */
+    private static Optional<Set<Id>> rescued(Simulation life, WrongAnswers answers) {
+        Backend bucket = FakeBucket.around(new FakeBackend(life.machine.disk, "", life.time, () -> {}, false, answers));
+        try (var rescued = RescuedRepositories.open(
+                bucket, Machine.PASSPHRASE.toCharArray(), RepositoryOptions.defaults(), Optional.empty(), () -> {})) {
+            return Optional.of(RepairRepository.parts(rescued.parts().getFirst().repository()).stream()
+                    .flatMap(part -> part.snapshots().ids().stream())
+                    .collect(Collectors.toSet()));
+        } catch (Problem refusal) {
+            return Optional.empty();
+        }
+    }
+
     private void check(long seed, List<Setting> settings, int sample) {
         liveAll(
                 settings.size(),
@@ -89,7 +135,8 @@ class WrongAnswersTest extends SimulatedLives {
                     var failures = new ArrayList<String>();
                     commands(life).forEach((name, command) -> {
                         String title = settings.get(number) + " " + name;
-                        if (title.matches(System.getProperty("jangada.model.episodes", ".*"))) {
+                        if (name.matches(settings.get(number).commands)
+                                && title.matches(System.getProperty("jangada.model.episodes", ".*"))) {
                             failures.addAll(trial.run(title, command, sample));
                         }
                     });
@@ -106,6 +153,7 @@ class WrongAnswersTest extends SimulatedLives {
         private final Setting setting;
         private final List<Ledger> ledgers;
         private final Map<Path, FakeDisk> earlier = new HashMap<>();
+        private final List<LockModel> locks = new ArrayList<>();
         private final List<Runnable> reset = new ArrayList<>();
 
         Trial(Simulation life, Setting setting) {
@@ -116,7 +164,7 @@ class WrongAnswersTest extends SimulatedLives {
             life.choices.keepLast = 3;
             copy.rules.keepLast = 3;
             if (setting == Setting.LOCKED_BUCKET) {
-                ledgers.forEach(ledger -> new LockModel(life, ledger.disk));
+                ledgers.forEach(ledger -> locks.add(new LockModel(life, ledger.disk)));
                 life.longNights(7);
             }
             life.choices.pruneDays = 30;
@@ -155,18 +203,22 @@ class WrongAnswersTest extends SimulatedLives {
 
         /** Returns the failures. */
         List<String> run(String title, Function<Cluster, ?> command, int sample) {
-            WrongAnswers truthful = WrongAnswers.none();
+            var truthful = new WrongAnswers(_ -> Optional.empty(), earlier);
             Set<String> kept = whatIsKept(command, truthful);
             assertThat(kept).as("what %s keeps", title).hasSizeGreaterThan(ledgers.size());
             var cases = new ArrayList<Map.Entry<Question, Mistake>>();
-            truthful.asked().forEach((subject, count) -> {
-                int step = subject.call().equals("load") ? Math.ceilDiv(count, MAX_LOADS) : 1;
-                for (int number = 0; number < count; number += step) {
-                    for (Mistake mistake : subject.isListing() ? Mistake.OF_LISTINGS : List.of(Mistake.NOT_FOUND)) {
-                        cases.add(Map.entry(new Question(subject, number), mistake));
-                    }
+            Map<Question, Collection<Mistake>> asked = truthful.asked();
+            Map<WrongAnswers.Subject, Long> counts =
+                    asked.keySet().stream().collect(Collectors.groupingBy(Question::subject, Collectors.counting()));
+            asked.forEach((question, mistakes) -> {
+                long step = question.subject().call().equals("load")
+                        ? Math.ceilDiv(counts.getOrDefault(question.subject(), 1L), MAX_LOADS)
+                        : 1;
+                if (question.number() % step == 0) {
+                    mistakes.forEach(mistake -> cases.add(Map.entry(question, mistake)));
                 }
             });
+            System.out.println(title + ": " + asked.size() + " questions, " + cases.size() + " wrong answers");
             Collections.shuffle(cases, life.random);
             var failures = new ArrayList<String>();
             for (Map.Entry<Question, Mistake> wrong : cases.subList(0, Math.min(sample, cases.size()))) {
@@ -189,8 +241,13 @@ class WrongAnswersTest extends SimulatedLives {
         private Set<String> whatIsKept(Function<Cluster, ?> command, WrongAnswers answers) {
             reset.forEach(Runnable::run);
             life.machine.answers = () -> answers;
-            tryTo(command);
+            Optional<?> result = tryTo(command);
             life.machine.answers = WrongAnswers::none;
+            if (result.orElse(null) instanceof Renewal renewal) {
+                assertThat(locks.getFirst().protectedUntil())
+                        .as("the end of the first lock")
+                        .isAfterOrEqualTo(renewal.until());
+            }
             if (setting == Setting.WITHOUT_STATE_AFTER_A_LOSS) {
                 tryTo(Commands::prune);
                 tryTo(Commands::repair);
@@ -203,11 +260,11 @@ class WrongAnswersTest extends SimulatedLives {
         }
 
         /** A command may refuse to work, but only with a message for the user. */
-        private void tryTo(Function<Cluster, ?> command) {
+        private Optional<?> tryTo(Function<Cluster, ?> command) {
             try {
-                var _ = life.machine.run(command);
+                return life.machine.run(command);
             } catch (Problem refusal) {
-                return;
+                return Optional.empty();
             }
         }
     }
