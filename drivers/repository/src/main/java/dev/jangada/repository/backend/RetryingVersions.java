@@ -38,6 +38,14 @@ record RetryingVersions(Versions inner, RetryPolicy policy, String location) imp
     }
 
     @Override
+    public void replaceGovernanceLock(FileVersion version, Lock next) {
+        policy.call(location, _ -> {
+            inner.replaceGovernanceLock(version, next);
+            return true;
+        });
+    }
+
+    @Override
     public void lock(FileVersion version, Instant until) {
         policy.call(location, _ -> {
             inner.lock(version, until);

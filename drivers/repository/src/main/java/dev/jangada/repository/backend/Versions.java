@@ -54,6 +54,12 @@ public interface Versions {
     /** Locks a version in compliance mode. Nobody can undo that, and the server refuses to shorten a lock. */
     void lock(FileVersion version, Instant until);
 
+    /**
+     * Replaces the governance lock of a version with one that ends later. To convert it to compliance mode, this asks to bypass it, which
+     * needs {@code s3:BypassGovernanceRetention}.
+     */
+    void replaceGovernanceLock(FileVersion version, Lock next);
+
     /** Deletes a version or a delete marker for ever, if it exists. The server refuses while it is locked. */
     void delete(FileVersion version);
 

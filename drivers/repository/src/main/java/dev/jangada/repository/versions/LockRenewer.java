@@ -52,6 +52,7 @@ final class LockRenewer {
     private final LongAdder files = new LongAdder();
     private final LongAdder renewed = new LongAdder();
     private final LongAdder hidden = new LongAdder();
+    private final LongAdder unconverted = new LongAdder();
 
     /**
      * Prepares a renewal.
@@ -167,13 +168,21 @@ final class LockRenewer {
                         version.handle(),
                         lock.get().until());
             }
+            Optional<Versions.Lock> governance =
+                    lock.filter(old -> !old.isCompliance() && old.until().isAfter(now));
             try {
-                versions.lock(version, wanted);
+                if (governance.isPresent()) {
+                    convert(versions, version);
+                } else {
+                    versions.lock(version, wanted);
+                }
                 renewed.increment();
             } catch (Problem refusal) {
                 // Another run may just have set a later date.
                 if (versions.lockOf(version).filter(this::isEnough).isEmpty()) {
-                    throw refusal;
+                    Instant until = extend(versions, version, governance.orElseThrow(() -> refusal), location);
+                    unconverted.increment();
+                    return until;
                 }
             }
             lock = versions.lockOf(version);
@@ -182,6 +191,44 @@ final class LockRenewer {
                 .orElseThrow(() ->
                         new Problem(ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, location, version.handle()))
                 .until();
+    }
+
+    /** MinIO and Ceph convert a lock only with the bypass. Other servers need none, and may refuse a user who asks for it without the permission. */
+    private void convert(Versions versions, FileVersion version) {
+        try {
+            versions.replaceGovernanceLock(version, new Versions.Lock(wanted, true));
+        } catch (Problem mayNotBypass) {
+            versions.lock(version, wanted);
+        }
+    }
+
+    /** A governance lock that cannot be converted still protects against users who may not bypass it. Returns its end. */
+    private Instant extend(Versions versions, FileVersion version, Versions.Lock old, String location) {
+        if (!old.until().isBefore(needed)) {
+            return old.until();
+        }
+        versions.replaceGovernanceLock(version, new Versions.Lock(wanted, false));
+        return versions.lockOf(version)
+                .map(Versions.Lock::until)
+                .filter(until -> !until.isBefore(needed))
+                .orElseThrow(() ->
+                        new Problem(ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, location, version.handle()));
+    }
+
+    /**
+     * Reports the governance locks that could only be extended. It is called last, so that they keep no other file from being locked.
+     *
+     * @throws Problem if there are any
+     */
+    void requireCompliance(String location) {
+        if (unconverted.sum() > 0) {
+            throw new Problem(
+                    ExitCode.INCOMPLETE,
+                    VersionsMessage.LOCK_STAYS_GOVERNANCE,
+                    location,
+                    unconverted.sum(),
+                    Objects.requireNonNull(earliest.get()));
+        }
     }
 
     private boolean isEnough(Versions.Lock lock) {

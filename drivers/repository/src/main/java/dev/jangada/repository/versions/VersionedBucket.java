@@ -90,6 +90,7 @@ public final class VersionedBucket {
     public Renewal renew(List<VersionedBucket> nested, Optional<Renewal> last) {
         var renewer = new LockRenewer(period.orElseThrow(), now(), last.filter(one -> isConfirmed(one.until())));
         Stream.concat(Stream.of(this), nested.stream()).forEach(part -> renewer.lockAll(part.bucket, part.documents));
+        renewer.requireCompliance(bucket.location());
         return renewer.result()
                 .orElseThrow(() -> new Problem(
                         ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), Handle.CONFIG));
@@ -129,7 +130,9 @@ public final class VersionedBucket {
      */
     public void lockPacks(Set<Id> packs) {
         if (period.isPresent() && !packs.isEmpty() && versions.canLock()) {
-            new LockRenewer(period.get(), now(), Optional.empty()).lock(bucket, FileKind.PACK, packs, documents.key());
+            var renewer = new LockRenewer(period.get(), now(), Optional.empty());
+            renewer.lock(bucket, FileKind.PACK, packs, documents.key());
+            renewer.requireCompliance(bucket.location());
         }
     }
 

@@ -252,6 +252,11 @@ final class FakeBucket {
         }
 
         @Override
+        public void replaceGovernanceLock(FileVersion version, Lock next) {
+            throw new IllegalStateException("this bucket reports only compliance locks");
+        }
+
+        @Override
         public void lock(FileVersion version, Instant until) {
             request(() -> {
                 if (refusesLocks || require(version).isLockedAt(until)) {

@@ -204,14 +204,25 @@ record S3Versions(S3Backend backend, S3Location location, BucketClient client, S
 
     @Override
     public void lock(FileVersion version, Instant until) {
+        putRetention(version, new Lock(until, true), false);
+    }
+
+    @Override
+    public void replaceGovernanceLock(FileVersion version, Lock next) {
+        putRetention(version, next, next.isCompliance());
+    }
+
+    private void putRetention(FileVersion version, Lock lock, boolean bypasses) {
+        ObjectLockRetentionMode mode =
+                lock.isCompliance() ? ObjectLockRetentionMode.COMPLIANCE : ObjectLockRetentionMode.GOVERNANCE;
         call(
-                "s3:PutObjectRetention",
+                bypasses ? "s3:BypassGovernanceRetention" : "s3:PutObjectRetention",
                 version.handle(),
                 s3 -> s3.putObjectRetention(request -> request.bucket(location.bucket())
                         .key(key(version.handle()))
                         .versionId(version.id())
-                        .retention(lock ->
-                                lock.mode(ObjectLockRetentionMode.COMPLIANCE).retainUntilDate(until))));
+                        .bypassGovernanceRetention(bypasses ? true : null)
+                        .retention(retention -> retention.mode(mode).retainUntilDate(lock.until()))));
     }
 
     @Override

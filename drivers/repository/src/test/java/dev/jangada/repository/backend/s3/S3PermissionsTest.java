@@ -13,9 +13,11 @@ import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.RescuedRepositories;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.FileVersion;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.LockPeriod;
 import dev.jangada.repository.backend.UploadLock;
+import dev.jangada.repository.backend.Versions;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
@@ -31,11 +33,13 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -194,6 +198,56 @@ class S3PermissionsTest {
                 RescuedRepositories.open(user.get(), Play.passphrase(), Play.options(), Optional.empty(), () -> {})) {
             assertThat(rescued.parts().getFirst().repository().snapshots().all())
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void governanceLocksAreExtendedUntilTheyMayBeConverted() {
+        gateway.addUser("machine", "secret");
+        gateway.createLockableBucket("backups");
+        bucket = new Bucket(gateway, "backups", "production");
+        Supplier<Backend> user = () -> new S3Backend(
+                bucket.location(), StaticCredentialsProvider.create(AwsBasicCredentials.create("machine", "secret")));
+        Consumer<String> allow =
+                more -> assertThat(gateway.send("PUT", "/backups?policy=", Map.of(), """
+                    {"Version":"2012-10-17","Statement":[
+                    {"Effect":"Allow","Principal":"machine","Action":["s3:ListBucket","s3:ListBucketVersions"],"Resource":"arn:aws:s3:::backups"},
+                    {"Effect":"Allow","Principal":"machine","Resource":"arn:aws:s3:::backups/*",
+                     "Action":["s3:GetObject","s3:GetObjectVersion","s3:PutObject","s3:GetObjectRetention","s3:PutObjectRetention"%s]}]}\
+                    """.formatted(more)
+                                        .getBytes(UTF_8))
+                                .statusCode())
+                        .isEqualTo(204);
+        allow.accept("");
+        Repository.init(
+                        new S3Backend(bucket.location(), Bucket.credentials(gateway)),
+                        Play.passphrase(),
+                        Play.options())
+                .repository()
+                .close();
+        RepositoryOptions locking = Play.options()
+                .withObjectLock(new UploadLock(new LockPeriod(Duration.ofDays(30)), Clock.systemUTC(), () -> {}));
+
+        try (Backend storage = user.get();
+                Repository repository = Repository.open(user.get(), Play.passphrase(), locking)) {
+            Versions versions = storage.versions().orElseThrow();
+            FileVersion config =
+                    versions.files(FileKind.CONFIG).findFirst().orElseThrow().latest();
+            FileVersion key =
+                    versions.files(FileKind.KEY).findFirst().orElseThrow().latest();
+            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            versions.replaceGovernanceLock(config, new Versions.Lock(now.plus(Duration.ofDays(14)), false));
+
+            assertThatThrownBy(() -> repository.renewObjectLocks(Optional.empty()))
+                    .hasMessageContaining("s3:BypassGovernanceRetention")
+                    .isInstanceOfSatisfying(
+                            Problem.class, problem -> assertThat(problem.code()).isEqualTo("lock-stays-governance"));
+            assertThat(versions.lockOf(config).orElseThrow().until()).isAfter(now.plus(Duration.ofDays(30)));
+            assertThat(versions.lockOf(key).orElseThrow().isCompliance()).isTrue();
+
+            allow.accept(",\"s3:BypassGovernanceRetention\"");
+            assertThat(repository.renewObjectLocks(Optional.empty()).renewed()).isOne();
+            assertThat(versions.lockOf(config).orElseThrow().isCompliance()).isTrue();
         }
     }
 
