@@ -12,4 +12,10 @@ import java.time.OffsetDateTime;
  * @param created when it was created
  * @param current whether the repository was opened with it
  */
-public record KeyInfo(Id id, String host, String user, OffsetDateTime created, boolean current) {}
+public record KeyInfo(Id id, String host, String user, OffsetDateTime created, boolean current) {
+
+    /** Whether one command created both keys, in different repositories. Without the passphrase, nothing else shows that they share it. */
+    public boolean isCounterpartOf(KeyInfo other) {
+        return created.isEqual(other.created) && host.equals(other.host) && user.equals(other.user);
+    }
+}

@@ -85,11 +85,21 @@ public final class Keys {
      * @param passphrase not changed; the caller clears it
      */
     public Id add(char[] passphrase) {
-        return add(passphrase, nesting.active()).id();
+        return add(passphrase, OffsetDateTime.now(options.clock()));
     }
 
-    private OpenedKey add(char[] passphrase, Optional<NestedStorage> nested) {
-        OpenedKey key = save(backend, master, passphrase, options);
+    /**
+     * Adds a key file with a given time of creation. Keys that get the same time in several repositories are {@link KeyInfo#isCounterpartOf counterparts}.
+     *
+     * @param passphrase not changed; the caller clears it
+     */
+    public Id add(char[] passphrase, OffsetDateTime created) {
+        return addEverywhere(passphrase, created).id();
+    }
+
+    private OpenedKey addEverywhere(char[] passphrase, OffsetDateTime created) {
+        Optional<NestedStorage> nested = nesting.active();
+        OpenedKey key = save(backend, master, passphrase, options, created);
         nested.ifPresent(storage -> storage.addKeys(Optional.of(key)));
         return key;
     }
@@ -125,17 +135,39 @@ public final class Keys {
      * @throws Problem if this user may not delete key files; then nothing was changed
      */
     public Id change(char[] passphrase) {
-        List<NestedStorage> nested = nesting.withKeyFiles();
-        for (Backend place : places(nested)) {
+        requireRemovable();
+        Change change = beginChange(passphrase, OffsetDateTime.now(options.clock()));
+        finish(change);
+        return change.added();
+    }
+
+    /** A change of the passphrase during which both passphrases open the repository. */
+    public record Change(Id added, Optional<Id> replaced) {}
+
+    /** The first half of {@link #change}: adds the new key file, as {@link #add(char[], OffsetDateTime)}. */
+    public Change beginChange(char[] passphrase, OffsetDateTime created) {
+        Optional<Id> old = current.map(OpenedKey::id);
+        OpenedKey fresh = addEverywhere(passphrase, created);
+        current = Optional.of(fresh);
+        return new Change(fresh.id(), old);
+    }
+
+    /** The second half of {@link #change}: removes the old key file. */
+    public void finish(Change change) {
+        change.replaced().ifPresent(old -> remove(old, nesting.withKeyFiles()));
+    }
+
+    /**
+     * Checks that this user may delete key files.
+     *
+     * @throws Problem if not
+     */
+    public void requireRemovable() {
+        for (Backend place : places(nesting.withKeyFiles())) {
             place.checkDeletePermission(EnumSet.of(FileKind.KEY)).ifPresent(refusal -> {
                 throw refusal;
             });
         }
-        Optional<OpenedKey> old = current;
-        OpenedKey fresh = add(passphrase, nesting.active());
-        current = Optional.of(fresh);
-        old.ifPresent(key -> remove(key.id(), nested));
-        return fresh.id();
     }
 
     /** The nested repositories come first, so that a key is listed until its last counterpart is removed. */
@@ -150,13 +182,22 @@ public final class Keys {
     }
 
     static OpenedKey save(Backend backend, EncryptionKey master, char[] passphrase, RepositoryOptions options) {
+        return save(backend, master, passphrase, options, OffsetDateTime.now(options.clock()));
+    }
+
+    private static OpenedKey save(
+            Backend backend,
+            EncryptionKey master,
+            char[] passphrase,
+            RepositoryOptions options,
+            OffsetDateTime created) {
         KeyFile.Opened key = KeyFile.create(
                 master,
                 passphrase,
                 options.newKeyCost(),
                 options.identity().host(),
                 options.identity().user(),
-                OffsetDateTime.now(options.clock()));
+                created);
         return new OpenedKey(save(backend, key.file()), key);
     }
 

@@ -298,6 +298,27 @@ public final class Repository implements AutoCloseable {
         unlocked.requireStoredIn(direct);
     }
 
+    /** Finds out whether another repository is the same storage. Makes requests only if their IDs are equal, and then briefly takes shared locks. */
+    public StorageRelation relationTo(Repository other) {
+        return StorageComparison.of(side(), other.side());
+    }
+
+    /**
+     * As the other method, without the other's passphrase, and without waiting for a storage that does not respond.
+     *
+     * @param other the caller closes it
+     */
+    public StorageRelation relationTo(Backend other) {
+        return StorageComparison.of(
+                side(),
+                other,
+                () -> new Repository(new RetryingBackend(other, options.retryPolicy()), unlocked, options).side());
+    }
+
+    private StorageComparison.Side side() {
+        return new StorageComparison.Side(direct, locks(), unlocked);
+    }
+
     /** Whether directories are cached on this machine. If not, reading one takes a request to the storage. */
     public boolean hasCache() {
         return options.cache().isPresent();

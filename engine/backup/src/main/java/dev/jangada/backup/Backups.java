@@ -13,6 +13,7 @@ import dev.jangada.backup.format.BackupManifestJson;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EncryptedValues;
+import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.holds.Circumstances;
@@ -192,7 +193,7 @@ public final class Backups {
     /**
      * Finds a backup by its id or by {@code latest}.
      *
-     * @param text an id, a prefix of an id, or {@code latest}, see {@link Backup#latest}
+     * @param text an id or original id, a prefix of one, or {@code latest}, see {@link Backup#latest}
      * @param cluster whose {@code latest}; of all clusters if empty. An id may belong to any cluster
      * @param warn called with each reason why {@code latest} may be the wrong backup
      * @throws Problem if there is none, or more than one
@@ -213,9 +214,7 @@ public final class Backups {
             LatestBackup.warnOfHolds(latest, backups, warn);
             return latest;
         }
-        List<Backup> found = list(Optional.empty()).stream()
-                .filter(backup -> !text.isEmpty() && backup.id().toString().startsWith(text))
-                .toList();
+        List<Backup> found = new IdPrefix(text).among(list(Optional.empty()));
         if (found.size() == 1) {
             return found.getFirst();
         }

@@ -6,6 +6,7 @@ import dev.jangada.cli.common.ShellHints;
 import dev.jangada.files.LocalPath;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.PassphraseSource;
+import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.RepositoryOverrides;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -120,9 +121,21 @@ public final class RepositoryAccessOptions {
 
     /** A command line to copy that leads to the same settings, cluster and repository. */
     public String followUp(Jangada jangada, String... command) {
-        return jangada.globals()
-                .followUp(
-                        Stream.concat(Stream.of(command), arguments().stream()).toArray(String[]::new));
+        return jangada.globals().followUp(words(jangada, command, arguments()));
+    }
+
+    /** A copy gets its holds from the first repository, so that is where they are accepted. */
+    private String[] words(Jangada jangada, String[] command, List<String> options) {
+        Stream<String> repository = options.stream();
+        if (List.of(command).contains("--accept")
+                && cluster(jangada).repository().copy().isPresent()) {
+            RepositoryOpener first = cluster(jangada).repository().forFirst();
+            boolean isDefault = jangada.globals().cluster().repository().copy().isEmpty();
+            repository = isDefault || !first.isConfigured()
+                    ? Stream.empty()
+                    : Stream.of("--repository", first.location().toString());
+        }
+        return Stream.concat(Stream.of(command), repository).toArray(String[]::new);
     }
 
     /** As {@link #followUp}, for any directory. */
@@ -137,9 +150,7 @@ public final class RepositoryAccessOptions {
                                 .toString(),
                 passwordFile == null ? null : passwordFile.toAbsolutePath(),
                 caFile == null ? null : caFile.toAbsolutePath());
-        return jangada.globals()
-                .absoluteFollowUp(
-                        Stream.concat(Stream.of(command), options.stream()).toArray(String[]::new));
+        return jangada.globals().absoluteFollowUp(words(jangada, command, options));
     }
 
     private static void add(List<String> words, String option, @Nullable Object value) {

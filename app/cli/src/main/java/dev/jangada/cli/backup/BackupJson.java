@@ -18,6 +18,7 @@ final class BackupJson {
     static ObjectNode of(Backup backup) {
         ObjectNode json = Json.object()
                 .put("id", backup.id().toString())
+                .put("original", backup.original().toString())
                 .put("time", backup.time().toString())
                 .put("cluster", backup.cluster())
                 .put("complete", backup.complete())

@@ -22,6 +22,7 @@ import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.browse.Flaw;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.text.NumberFormat;
 import java.time.Duration;
@@ -83,10 +84,16 @@ final class BackupListCommand implements Callable<Integer> {
         boolean some = found.stream().anyMatch(backup -> backup.holds() != Backup.Holds.ALL);
         DrillHistory drills = DrillHistory.of(listing.evidence());
         boolean hasDrills = !drills.drills().isEmpty();
-        var table = new TextTable(
-                8 + (hasDrills ? 1 : 0) + (allClusters ? 1 : 0) + (some ? 1 : 0) + (listing.hasVolumeRuns() ? 1 : 0));
+        boolean hasCopies =
+                found.stream().anyMatch(backup -> backup.copiedFrom().isPresent());
+        var table = new TextTable(8
+                + (hasCopies ? 1 : 0)
+                + (hasDrills ? 1 : 0)
+                + (allClusters ? 1 : 0)
+                + (some ? 1 : 0)
+                + (listing.hasVolumeRuns() ? 1 : 0));
         // The age follows from the time.
-        table.omitIfTooWide(2);
+        table.omitIfTooWide(hasCopies ? 3 : 2);
         var head = new ArrayList<String>();
         add(
                 head,
@@ -118,8 +125,17 @@ final class BackupListCommand implements Callable<Integer> {
                     BackupCommandMessage.HEAD_SIZE,
                     BackupCommandMessage.HEAD_REVISION);
         }
+        if (hasCopies) {
+            head.add(1, terminal.text(BackupCommandMessage.HEAD_ORIGINAL));
+        }
         table.row(head);
-        found.forEach(backup -> table.row(row(backups, listing, backup, drills, some)));
+        for (Backup backup : found) {
+            List<String> row = row(backups, listing, backup, drills, some);
+            if (hasCopies) {
+                row.add(1, backup.copiedFrom().map(Id::brief).orElse("-"));
+            }
+            table.row(row);
+        }
         terminal.print(table);
     }
 

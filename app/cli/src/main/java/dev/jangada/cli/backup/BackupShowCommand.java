@@ -121,6 +121,7 @@ final class BackupShowCommand implements Callable<Integer> {
             Optional<VolumeRun> volumes) {
         var facts = new KeyValueList(terminal);
         facts.add(BackupCommandMessage.FACT_ID, backup.id().toString());
+        backup.copiedFrom().ifPresent(original -> facts.add(BackupCommandMessage.FACT_ORIGINAL, original.toString()));
         facts.add(BackupCommandMessage.FACT_CLUSTER, manifest.cluster());
         manifest.clusterUid().ifPresent(uid -> facts.add(BackupCommandMessage.FACT_UID, uid));
         manifest.kubernetesVersion().ifPresent(version -> facts.add(BackupCommandMessage.FACT_KUBERNETES, version));

@@ -1,5 +1,6 @@
 package dev.jangada.cli.repository;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.CommandGroup;
@@ -11,6 +12,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.maintenance.ManageKeys;
 import dev.jangada.repository.KeyInfo;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -50,6 +52,19 @@ final class KeyCommand extends CommandGroup {
         }
     }
 
+    /** Says what happened to the key of the repository, and to that of each copy. */
+    private static void note(
+            Terminal terminal, RepositoryCommandMessage message, String location, ManageKeys.Result result) {
+        terminal.note(message, result.key().brief(), location);
+        result.copies().forEach(copy -> terminal.note(message, copy.key().brief(), copy.location()));
+    }
+
+    /** Prints what is left to do, and returns the exit code. */
+    private static int finish(Terminal terminal, ManageKeys.Result result) {
+        result.warnings().forEach(terminal::warn);
+        return result.exitCode().code();
+    }
+
     /** {@code jangada repository key add}: adds a passphrase. */
     @Command(name = "add")
     private static final class AddCommand implements Callable<Integer> {
@@ -67,21 +82,30 @@ final class KeyCommand extends CommandGroup {
         @Override
         public Integer call() throws IOException {
             Terminal terminal = jangada.terminal();
-            key.create(jangada, (repository, passphrase) -> {
-                Id id = repository.keys().add(passphrase);
+            return key.create(jangada, (keys, location, passphrase) -> {
+                ManageKeys.Result result = keys.add(passphrase);
                 if (!key.isJson()) {
-                    terminal.note(RepositoryCommandMessage.KEY_ADDED, id.brief(), repository.location());
+                    note(terminal, RepositoryCommandMessage.KEY_ADDED, location, result);
                 }
-                print(jangada, key.isJson(), id, key.isGenerated() ? passphrase : new char[0]);
+                print(jangada, key.isJson(), result, key.isGenerated() ? passphrase : new char[0]);
+                return result;
             });
-            return 0;
         }
 
-        /** Prints the id of a key as JSON, and a generated passphrase. */
-        private static void print(Jangada jangada, boolean json, Id id, char[] generated) throws IOException {
+        /** Prints the ids of the new keys as JSON, and a generated passphrase. */
+        private static void print(Jangada jangada, boolean json, ManageKeys.Result result, char[] generated)
+                throws IOException {
             Terminal terminal = jangada.terminal();
             if (json) {
-                ObjectNode tree = Json.object().put("formatVersion", 1).put("key", id.toString());
+                ObjectNode tree = Json.object()
+                        .put("formatVersion", 1)
+                        .put("key", result.key().toString());
+                ArrayNode copies = tree.putArray("copies");
+                result.copies()
+                        .forEach(copy -> copies.addObject()
+                                .put("name", copy.name())
+                                .put("location", copy.location())
+                                .put("key", copy.key().toString()));
                 if (generated.length > 0) {
                     tree.put("passphrase", new String(generated));
                 }
@@ -113,20 +137,20 @@ final class KeyCommand extends CommandGroup {
         @Override
         public Integer call() throws IOException {
             Terminal terminal = jangada.terminal();
-            key.create(jangada, (repository, passphrase) -> {
+            return key.create(jangada, (keys, location, passphrase) -> {
                 if (key.isGenerated()) {
                     show(terminal, passphrase);
                 }
-                Id id = repository.keys().change(passphrase);
+                ManageKeys.Result result = keys.change(passphrase);
                 if (!key.isGenerated()) {
-                    AddCommand.print(jangada, key.isJson(), id, new char[0]);
+                    AddCommand.print(jangada, key.isJson(), result, new char[0]);
                 }
                 if (!key.isJson()) {
-                    terminal.note(RepositoryCommandMessage.KEY_CHANGED, id.brief(), repository.location());
+                    note(terminal, RepositoryCommandMessage.KEY_CHANGED, location, result);
                 }
                 terminal.hint(RepositoryCommandMessage.KEY_CHANGED_NOTE);
+                return result;
             });
-            return 0;
         }
 
         /** Shows the passphrase before it replaces the old one, because later output could be lost. So JSON cannot name the new key. */
@@ -164,24 +188,38 @@ final class KeyCommand extends CommandGroup {
 
         @Override
         public Integer call() throws IOException {
-            try (Repository repository = access.open(jangada)) {
-                List<KeyInfo> keys = repository.keys().list();
-                List<Id> unreadable = repository.keys().unreadable();
+            Terminal terminal = jangada.terminal();
+            try (Repository repository = access.open(jangada);
+                    var keys = new ManageKeys(access.cluster(jangada), repository)) {
+                ManageKeys.Listing listing = keys.list();
                 if (output.isJson()) {
-                    json(keys);
+                    json(listing);
                 } else {
-                    table(keys);
-                    jangada.terminal().out().flush();
+                    table(listing.keys());
                 }
-                if (!unreadable.isEmpty()) {
-                    jangada.terminal()
-                            .warn(
-                                    RepositoryCommandMessage.KEYS_UNREADABLE,
-                                    unreadable.size(),
-                                    unreadable.stream().map(Id::brief).collect(Collectors.joining(", ")));
+                warnOfUnreadable(listing.unreadable());
+                for (ManageKeys.CopyKeys copy : listing.copies()) {
+                    if (!output.isJson()) {
+                        terminal.line("");
+                        terminal.say(RepositoryCommandMessage.KEYS_OF_COPY, copy.name(), copy.location());
+                        table(copy.keys());
+                    }
+                    warnOfUnreadable(copy.unreadable());
                 }
+                listing.warnings().forEach(terminal::warn);
             }
             return 0;
+        }
+
+        private void warnOfUnreadable(List<Id> unreadable) {
+            jangada.terminal().out().flush();
+            if (!unreadable.isEmpty()) {
+                jangada.terminal()
+                        .warn(
+                                RepositoryCommandMessage.KEYS_UNREADABLE,
+                                unreadable.size(),
+                                unreadable.stream().map(Id::brief).collect(Collectors.joining(", ")));
+            }
         }
 
         private void table(List<KeyInfo> keys) {
@@ -202,8 +240,17 @@ final class KeyCommand extends CommandGroup {
             terminal.print(table);
         }
 
-        private void json(List<KeyInfo> keys) throws IOException {
+        private void json(ManageKeys.Listing listing) throws IOException {
             var json = Json.object().put("formatVersion", 1);
+            put(json, listing.keys());
+            ArrayNode copies = json.putArray("copies");
+            listing.copies()
+                    .forEach(copy -> put(
+                            copies.addObject().put("name", copy.name()).put("location", copy.location()), copy.keys()));
+            JsonOutput.print(jangada.terminal(), json);
+        }
+
+        private static void put(ObjectNode json, List<KeyInfo> keys) {
             var list = json.putArray("keys");
             for (KeyInfo key : keys) {
                 list.addObject()
@@ -213,7 +260,6 @@ final class KeyCommand extends CommandGroup {
                         .put("host", key.host())
                         .put("current", key.current());
             }
-            JsonOutput.print(jangada.terminal(), json);
         }
     }
 
@@ -236,11 +282,12 @@ final class KeyCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            try (Repository repository = access.open(jangada)) {
-                Id removed = repository.keys().remove(id);
-                jangada.terminal().note(RepositoryCommandMessage.KEY_REMOVED, removed.brief(), repository.location());
+            try (Repository repository = access.open(jangada);
+                    var keys = new ManageKeys(access.cluster(jangada), repository)) {
+                ManageKeys.Result result = keys.remove(id);
+                note(jangada.terminal(), RepositoryCommandMessage.KEY_REMOVED, repository.location(), result);
+                return finish(jangada.terminal(), result);
             }
-            return 0;
         }
     }
 
@@ -267,15 +314,16 @@ final class KeyCommand extends CommandGroup {
              *
              * @param passphrase is wiped afterwards
              */
-            void run(Repository repository, char[] passphrase) throws IOException;
+            ManageKeys.Result run(ManageKeys keys, String location, char[] passphrase) throws IOException;
         }
 
-        /** Opens the repository and reads the new passphrase for an action, then closes the one and wipes the other. */
-        void create(Jangada jangada, KeyAction action) throws IOException {
-            try (Repository repository = access.open(jangada)) {
+        /** Opens the repositories and reads the new passphrase for an action, then closes and wipes them. Returns the exit code. */
+        int create(Jangada jangada, KeyAction action) throws IOException {
+            try (Repository repository = access.open(jangada);
+                    var keys = new ManageKeys(access.cluster(jangada), repository)) {
                 char[] passphrase = newPassphrase.read(jangada, repository.location());
                 try {
-                    action.run(repository, passphrase);
+                    return finish(jangada.terminal(), action.run(keys, repository.location(), passphrase));
                 } finally {
                     Arrays.fill(passphrase, '\0');
                 }

@@ -18,6 +18,7 @@ public enum RepositoryCommandMessage implements Message {
     KEY_CHANGED,
     KEY_CHANGED_NOTE,
     KEYS_UNREADABLE,
+    KEYS_OF_COPY,
     KEY_COLUMN_ID,
     KEY_COLUMN_CREATED,
     KEY_COLUMN_BY,

@@ -7,6 +7,8 @@ import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.etcd.storage.mvcc.Change;
@@ -155,6 +157,7 @@ class CopiesTest {
 
     @Test
     void aLostRepositoryLeadsToTheCopyAndIsFilledFromIt() throws IOException {
+        String id = json(0, "backup list").at("/backups/0/id").asText();
         run(0, "backup copy");
         remove(first.repository());
 
@@ -169,6 +172,83 @@ class CopiesTest {
         CheapKey.replaceIn(first.repository(), "naufrágio");
         run(0, "backup copy -r nas --to " + first.repository());
         assertThat(json(0, "backup list").path("backups")).hasSize(2);
+
+        for (String where : List.of(" -r usb", "")) {
+            assertThat(run(0, "backup list" + where).out()).contains(id.substring(0, 8));
+            run(0, "backup forget --yes " + id.substring(0, 8) + where);
+            assertThat(json(0, "backup list" + where).findValuesAsText("original"))
+                    .hasSize(1)
+                    .doesNotContain(id);
+        }
+    }
+
+    @Test
+    void keyCommandsCoverTheCopiesThatInheritThePassphraseAndNameTheOthers() throws IOException {
+        CliResult added = run(0, "repository key add --generate -o json");
+        JsonNode key = Json.mapper().readTree(added.out());
+        Path paper = Files.writeString(
+                folder.resolve("paper"), key.path("passphrase").asText());
+
+        run(0, "backup list -r usb --password-file " + paper);
+        assertThat(added.err()).contains("jangada repository key add -r nas");
+        assertThat(json(0, "repository key list").at("/copies/0/keys").findValuesAsText("id"))
+                .hasSize(2)
+                .contains(key.at("/copies/0/key").asText());
+
+        run(0, "repository key remove " + key.path("key").asText());
+        assertThat(json(0, "repository key list -r usb").path("keys")).hasSize(1);
+    }
+
+    @Test
+    void aCopyThatMissedANewPassphraseGetsItWithTheNamedCommand() throws IOException {
+        Path settingsFile = first.folder().resolve("passphrase");
+        Path old = Files.copy(settingsFile, folder.resolve("old"));
+        Path fresh = Files.writeString(folder.resolve("new"), "another");
+        Path unplugged = Files.move(usb.repository(), folder.resolve("unplugged"));
+
+        String said =
+                run(3, "repository key passwd --new-password-file " + fresh).err();
+        Files.writeString(settingsFile, "another");
+        Files.move(unplugged, usb.repository());
+        runAsItIs(
+                0,
+                advice(said.lines()
+                                .filter(line -> line.contains("-r usb --password-file"))
+                                .findFirst()
+                                .orElseThrow())
+                        .replace("OLD_FILE", old.toString())
+                        .replace("NEW_FILE", fresh.toString()));
+
+        run(0, "backup copy --to usb");
+    }
+
+    @Test
+    void aHoldThatACopyShowsIsAcceptedInTheFirstRepository() throws IOException {
+        first.backup(
+                "production",
+                Instant.now().toString(),
+                true,
+                Optional.of(Evidence.Verdict.OK),
+                List.of(
+                        "jangada-sequence=1",
+                        new Hold(
+                                        Hold.OBJECTS,
+                                        HoldReason.SHRUNK,
+                                        Instant.now(),
+                                        Optional.of(Hold.Copy.at(
+                                                Instant.parse(json(0, "backup list")
+                                                        .at("/backups/1/time")
+                                                        .asText()),
+                                                1)))
+                                .tag()));
+        run(0, "backup copy");
+
+        assertThat(json(3, "status -r usb").findValuesAsText("accept"))
+                .containsExactlyElementsOf(json(3, "status").findValuesAsText("accept"))
+                .isNotEmpty();
+        assertThat(run(5, "backup create --accept objects -r usb").err())
+                .contains(json(3, "status").findValuesAsText("accept").getFirst());
+        assertThat(json(0, "backup list -r usb").path("backups")).hasSize(3);
     }
 
     /** The recorder continues after a loss, which is then a gap and no longer damage. */

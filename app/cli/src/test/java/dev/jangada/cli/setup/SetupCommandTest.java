@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -370,6 +371,11 @@ final class SetupCommandTest {
         assertThat(run("status").err()).contains("does not list " + home + "/usb");
         Files.writeString(settings("prod"), written);
         assertThat(run("setup --copy ~/first/inside --yes").err()).contains("the first repository is there");
+        Path alias = Files.createDirectory(home.resolve("alias"));
+        for (String part : List.of("config", "keys", "locks", "snapshots", "index", "data")) {
+            Files.createSymbolicLink(alias.resolve(part), home.resolve("first").resolve(part));
+        }
+        assertThat(run("setup --copy ~/alias --yes").err()).contains("the same storage as " + home + "/first");
 
         assertThat(succeeds("setup --copy ~/usb --dry-run")).contains("same disk as the first");
 

@@ -3,6 +3,7 @@ package dev.jangada.server.data;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.BackupState;
@@ -56,11 +57,9 @@ public record BackupDetails(
         return backup(listing, id).map(backup -> of(data, listing, backup));
     }
 
-    /** The only backup whose ID begins with a text. */
+    /** The only backup whose ID or original ID begins with a text. */
     public static Optional<Backup> backup(BackupListing listing, String id) {
-        List<Backup> found = listing.backups().stream()
-                .filter(backup -> !id.isEmpty() && backup.id().toString().startsWith(id))
-                .toList();
+        List<Backup> found = new IdPrefix(id).among(listing.backups());
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 

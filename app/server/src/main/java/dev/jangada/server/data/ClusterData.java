@@ -1,5 +1,6 @@
 package dev.jangada.server.data;
 
+import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.StatusRequest;
@@ -247,7 +248,7 @@ public final class ClusterData implements AutoCloseable {
         // The list that is kept does not have one that was made just now.
         return Stream.of(Instant.EPOCH, clock.instant())
                 .flatMap(earliest -> backups.require(earliest).backups().stream())
-                .anyMatch(one -> one.backup().id().toString().startsWith(id));
+                .anyMatch(one -> !new IdPrefix(id).among(List.of(one.backup())).isEmpty());
     }
 
     /**

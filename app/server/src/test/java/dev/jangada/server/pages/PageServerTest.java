@@ -7,6 +7,7 @@ import dev.jangada.files.PrivateFiles;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.repository.Repository;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.ObjectSearch;
@@ -22,8 +23,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -246,6 +249,27 @@ class PageServerTest {
             assertThat(browser.get("/objects?labels=x&selector=a%3D%3D%3Db&name=a")
                             .statusCode())
                     .isEqualTo(503);
+        }
+    }
+
+    @Test
+    void aCopiedBackupIsFoundByItsOriginalId(@TempDir Path lost, @TempDir Path refilled) throws Exception {
+        SampleCluster first = SampleCluster.lost(lost);
+        SampleCluster second = SampleCluster.lost(refilled);
+        String id = first.backUpOther("production");
+        try (Repository source = first.repository();
+                Repository target = second.repository()) {
+            var _ = source.copyTo(target, source.snapshots().ids(), _ -> {});
+        }
+        var link = new AtomicReference<String>("");
+        try (PageServer own = PageServer.start(0, second.served(), (_, next) -> link.set(next));
+                var browser = new BrowserSession(own.address())) {
+            browser.get(Objects.requireNonNull(link.get()));
+
+            assertThat(browser.get("/backups/" + id).body()).contains("Original ID", id);
+            assertThat(browser.get("/object?kind=secrets&namespace=shop&name=db&from=backup:" + id)
+                            .statusCode())
+                    .isEqualTo(200);
         }
     }
 

@@ -193,6 +193,11 @@ public final class RepositoryLock implements AutoCloseable {
         return Duration.between(refreshed, locks.clock().instant());
     }
 
+    /** Returns its file, which has another name after each refresh. */
+    public synchronized Handle file() {
+        return Locks.handle(id);
+    }
+
     /** Returns the time by the holder's clock. */
     public Instant now() {
         return locks.clock().instant();

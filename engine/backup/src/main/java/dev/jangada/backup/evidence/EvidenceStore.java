@@ -1,5 +1,6 @@
 package dev.jangada.backup.evidence;
 
+import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -192,15 +194,20 @@ public final class EvidenceStore {
      * @return empty if there is none, or several
      */
     public Optional<EvidenceEntry> findDrill(String cluster, String id) {
-        List<EvidenceEntry> drills = list(Optional.of(cluster)).stream()
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
+        List<EvidenceEntry> drills = list(snapshots, Optional.of(cluster)).stream()
                 .filter(entry -> entry.kind() == Evidence.Kind.DRILL)
                 .toList();
         if (id.equals("latest")) {
             return drills.reversed().stream().findFirst();
         }
-        List<EvidenceEntry> found = drills.stream()
-                .filter(drill -> !id.isEmpty() && drill.id().toString().startsWith(id))
-                .toList();
+        List<EvidenceEntry> found = new IdPrefix(id)
+                .among(
+                        drills,
+                        EvidenceEntry::id,
+                        drill -> Objects.requireNonNull(snapshots.get(drill.id()))
+                                .original()
+                                .orElse(drill.id()));
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 

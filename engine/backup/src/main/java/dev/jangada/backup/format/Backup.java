@@ -135,6 +135,11 @@ public record Backup(Id id, Snapshot snapshot) {
         return snapshot.original().orElse(id);
     }
 
+    /** Its {@link #original} id, if that is not its id in this repository. */
+    public Optional<Id> copiedFrom() {
+        return snapshot.original().filter(original -> !original.equals(id));
+    }
+
     /** When the backup was made. */
     public Instant time() {
         return snapshot.time();

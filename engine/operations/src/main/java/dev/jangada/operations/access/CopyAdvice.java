@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Tells what to do with a copy, in commands that work in any directory. */
-record CopyAdvice(UserSettings settings) {
+public record CopyAdvice(UserSettings settings) {
     /** Adds to the reason why the first repository cannot be opened how to read its copies, if there are any. */
     Problem useCopy(Problem why, List<CopySettings> copies) {
         if (copies.isEmpty()) {
@@ -50,7 +50,8 @@ record CopyAdvice(UserSettings settings) {
         return copies.stream().map(CopySettings::name).collect(Collectors.joining(", "));
     }
 
-    private String command(String... arguments) {
+    /** A command with the options that lead to the same settings, but none for a repository. */
+    public String command(String... arguments) {
         var words = new ArrayList<>(List.of("jangada"));
         words.addAll(List.of(arguments));
         settings.member()

@@ -13,5 +13,6 @@ public enum BackupOperationMessage implements Message {
     NOTHING_TO_READ,
     OTHER_API_SERVER,
     EVIDENCE_NOT_KEPT,
-    ACCEPT_WITH_SELECTION
+    ACCEPT_WITH_SELECTION,
+    ACCEPT_IN_COPY
 }

@@ -16,6 +16,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
@@ -180,6 +181,7 @@ public final class CreateBackup implements AutoCloseable {
      * @throws Problem as {@link #plan(Cluster, Request)}
      */
     public static CreateBackup plan(Cluster cluster, Request request, Optional<Supplier<Repository>> shared) {
+        refuseAcceptingInCopy(cluster, request.accepted());
         var planned = new CreateBackup(cluster, request);
         try {
             Optional<EtcdAccess> endpoints =
@@ -197,6 +199,33 @@ public final class CreateBackup implements AutoCloseable {
                 planned.ownRepository.ifPresent(Background::await);
             }
             throw e;
+        }
+    }
+
+    /** A hold of the first repository would keep its alarm, and return with the next update of the copy. */
+    private static void refuseAcceptingInCopy(Cluster cluster, List<String> subjects) {
+        if (subjects.isEmpty() || cluster.repository().copy().isEmpty()) {
+            return;
+        }
+        RepositoryOpener first = cluster.repository().forFirst();
+        if (first.copy().isPresent()) {
+            return;
+        }
+        List<Hold> holds;
+        try (Repository repository = first.open()) {
+            holds = Holds.list(repository, cluster.backups().requireClusterName());
+        } catch (Problem theCopyTakesItsPlace) {
+            cluster.notices().detail(theCopyTakesItsPlace);
+            return;
+        }
+        for (Hold hold : holds) {
+            if (subjects.contains(hold.subject()) || subjects.contains(Holds.ALL)) {
+                throw new Problem(
+                        ExitCode.REFUSED,
+                        BackupOperationMessage.ACCEPT_IN_COPY,
+                        first.location(),
+                        hold.releaseCommand(cluster.hints()::command));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -15,6 +16,7 @@ import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.CopyIdentity;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -33,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -136,6 +137,7 @@ public final class ForgetBackups {
      * @throws Problem if there are neither IDs nor rules, an ID is unknown, a named backup must stay, or the index must be repaired to tell what recorded moments need
      */
     public static ForgetBackups plan(Cluster cluster, Repository repository, Request request) {
+        CopyIdentity.require(cluster, repository);
         var forget = new ForgetBackups(cluster, repository, request);
         if (request.ids().isEmpty()) {
             forget.planByPolicy();
@@ -175,14 +177,11 @@ public final class ForgetBackups {
 
     /** The volume backup whose ID begins with a text; empty unless exactly one does, and no backup. */
     private Optional<VolumeBackup> findVolume(String prefix, Optional<String> own) {
-        Predicate<Id> matches = id -> id.toString().startsWith(prefix);
-        if (prefix.isEmpty()
-                || catalog.backups(Optional.empty()).stream().map(Backup::id).anyMatch(matches)) {
+        var typed = new IdPrefix(prefix);
+        if (!typed.among(catalog.backups(Optional.empty())).isEmpty()) {
             return Optional.empty();
         }
-        List<VolumeBackup> found = catalog.volumes(own).all().stream()
-                .filter(volume -> matches.test(volume.id()))
-                .toList();
+        List<VolumeBackup> found = typed.among(catalog.volumes(own).all(), VolumeBackup::id, VolumeBackup::original);
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package dev.jangada.operations.maintenance;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.protection.CopyLag;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.catalog.DataKind;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -87,6 +89,30 @@ public final class CopyBackups {
                             .sum());
         }
 
+        /** Adds what was copied under a former name of the cluster. */
+        private Result plus(Result former) {
+            var allChanges = new TreeMap<>(changes);
+            allChanges.putAll(former.changes);
+            return new Result(
+                    cluster,
+                    clusters,
+                    both(backups, former.backups),
+                    both(volumes, former.volumes),
+                    allChanges,
+                    lag,
+                    both(lost, former.lost),
+                    both(skipped, former.skipped),
+                    both(warnings, former.warnings));
+        }
+
+        private static <T> List<T> both(List<T> one, List<T> other) {
+            return Stream.concat(one.stream(), other.stream()).toList();
+        }
+
+        private Result withWarnings(List<Problem> all) {
+            return new Result(cluster, clusters, backups, volumes, changes, lag, lost, skipped, all);
+        }
+
         public ExitCode exitCode() {
             if (!lost.isEmpty()) {
                 return ExitCode.CORRUPT;
@@ -99,39 +125,19 @@ public final class CopyBackups {
     private final Repository source;
     private final CopyTarget target;
     private final Locale locale;
-    private final boolean closesTarget;
 
-    /** Copies to an open repository, which the caller closes. */
-    public CopyBackups(Cluster cluster, Repository source, Repository target) {
-        this(cluster, source, new CopyTarget(Optional.empty(), target.location(), () -> target), Locale.ENGLISH, false);
-    }
-
-    /**
-     * Copies to a repository that each run opens and closes, so that a failure to open it is recorded too.
-     *
-     * @param locale the language in which this machine remembers a failure
-     */
+    /** @param locale the language in which this machine remembers a failure */
     public CopyBackups(Cluster cluster, Repository source, CopyTarget target, Locale locale) {
-        this(cluster, source, target, locale, true);
-    }
-
-    private CopyBackups(Cluster cluster, Repository source, CopyTarget target, Locale locale, boolean closesTarget) {
         this.cluster = cluster;
         this.source = source;
         this.target = target;
         this.locale = locale;
-        this.closesTarget = closesTarget;
-    }
-
-    /** Copies to a target whose opener returns a repository that the caller closes. */
-    public CopyBackups leavingTargetOpen() {
-        return new CopyBackups(cluster, source, target, locale, false);
     }
 
     /**
      * Copies. Without IDs, the outcome is stored in the source as an audit record, if this user may write there.
      *
-     * @throws Problem if a repository cannot be read or written; what was copied before stays
+     * @throws Problem if the target is no {@link CopyIdentity separate storage}, or a repository cannot be read or written; what was copied before stays
      */
     public Result run(Request request, Listener listener) {
         Instant begun = cluster.clock().instant();
@@ -149,38 +155,79 @@ public final class CopyBackups {
         var record = new CopyRecord(cluster, Optional.of(source), isAll ? wanted : List.of(), target, begun, locale);
         Repository opened;
         try {
-            opened = target.opener().get();
+            opened = open();
         } catch (Problem problem) {
             record.notOpened(catalog, problem);
             throw problem;
         }
         try {
-            var transfer = new Transfer(
-                    catalog,
-                    opened,
-                    whose,
-                    wanted,
-                    isAll,
-                    isAll && target.name().isPresent() ? ExpiredData.in(opened) : ExpiredData.NONE,
-                    listener);
-            DataKind.COPY_ORDER.forEach(transfer::copy);
-            var warnings = new ArrayList<>(transfer.warnings());
-            if (!transfer.isComplete()) {
+            ExpiredData expired = isAll && target.name().isPresent() ? ExpiredData.in(opened) : ExpiredData.NONE;
+            Result result = transfer(new Transfer(catalog, opened, whose, wanted, isAll, expired, listener));
+            for (String name : whose.isPresent() ? formerNames(catalog, wanted) : List.<String>of()) {
+                Optional<String> former = Optional.of(name);
+                result = result.plus(transfer(
+                        new Transfer(catalog, opened, former, catalog.backups(former), true, expired, listener)));
+            }
+            var warnings = new ArrayList<>(result.warnings());
+            if (result.exitCode() != ExitCode.DONE) {
                 Set<DamageLog.Scope> suspects = catalog.runs(whose).isEmpty()
                         ? Set.of(DamageLog.Scope.OUTER)
                         : Set.of(DamageLog.Scope.values());
                 warnings.addAll(new CheckRepository(cluster, source).reassess(suspects));
             }
             warnings.addAll(new CheckRepository(cluster, opened).reassess());
-            warnings.addAll(record.ended(transfer.result(List.of())));
-            return transfer.result(warnings);
+            warnings.addAll(record.ended(result));
+            return result.withWarnings(warnings);
         } catch (Problem problem) {
             record.failed(problem);
             throw problem;
         } finally {
-            if (closesTarget) {
-                opened.close();
-            }
+            close(opened);
         }
+    }
+
+    private static Result transfer(Transfer transfer) {
+        DataKind.COPY_ORDER.forEach(transfer::copy);
+        return transfer.result(transfer.warnings());
+    }
+
+    private Repository open() {
+        Repository opened = target.opener().get();
+        try {
+            CopyIdentity.requireTarget(cluster, source, opened, target.name());
+            return opened;
+        } catch (RuntimeException e) {
+            close(opened);
+            throw e;
+        }
+    }
+
+    private void close(Repository opened) {
+        if (!target.staysOpen()) {
+            opened.close();
+        }
+    }
+
+    /**
+     * The other names under which the cluster was backed up before its first backup under the current one. A name that is still in use
+     * belongs to other settings, whose backups no rule of this copy would ever remove.
+     *
+     * @param own the backups under the current name, oldest first
+     */
+    private List<String> formerNames(RepositoryCatalog catalog, List<Backup> own) {
+        var newest = new TreeMap<String, Backup>();
+        catalog.backups(Optional.empty()).forEach(backup -> newest.put(backup.cluster(), backup));
+        return newest.values().stream()
+                .filter(last ->
+                        !own.isEmpty() && last.time().isBefore(own.getFirst().time()))
+                .filter(last -> uid(last)
+                        .filter(uid -> uid(own.getLast()).equals(Optional.of(uid)))
+                        .isPresent())
+                .map(Backup::cluster)
+                .toList();
+    }
+
+    private Optional<String> uid(Backup backup) {
+        return new Backups(source).manifestIfIntact(backup).flatMap(BackupManifest::clusterUid);
     }
 }

@@ -17,8 +17,19 @@ import java.util.function.Supplier;
  *
  * @param name its name, if it is a copy in the settings
  * @param opener opens it, so that a failure to do so is part of the copy
+ * @param staysOpen whether the caller closes what the opener returns
  */
-public record CopyTarget(Optional<String> name, String location, Supplier<Repository> opener) {
+public record CopyTarget(Optional<String> name, String location, Supplier<Repository> opener, boolean staysOpen) {
+    /** A target that each copy opens and closes. */
+    public CopyTarget(Optional<String> name, String location, Supplier<Repository> opener) {
+        this(name, location, opener, false);
+    }
+
+    /** An open repository that is not in the settings. The caller closes it. */
+    public static CopyTarget of(Repository open) {
+        return new CopyTarget(Optional.empty(), open.location(), () -> open, true);
+    }
+
     /** A copy in the settings. */
     public static CopyTarget of(Cluster cluster, CopySettings copy) {
         return of(cluster, copy, Optional.empty());

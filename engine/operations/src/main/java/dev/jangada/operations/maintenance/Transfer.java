@@ -245,10 +245,6 @@ final class Transfer {
         return result.snapshots();
     }
 
-    boolean isComplete() {
-        return lost.isEmpty() && skipped.isEmpty();
-    }
-
     List<Problem> warnings() {
         return warnings;
     }

@@ -82,7 +82,7 @@ final class NightlyCopy implements AutoCloseable {
         this.retries =
                 new StepRetries(listener, patience.compareTo(MAX_RETRY_TIMEOUT) < 0 ? patience : MAX_RETRY_TIMEOUT);
         this.target = new CopyTarget(
-                Optional.of(copy.name()), CopyTarget.of(cluster, copy).location(), this::repository);
+                Optional.of(copy.name()), CopyTarget.of(cluster, copy).location(), this::repository, true);
     }
 
     /** Runs the steps that are due, and reports the result; empty if those of an earlier run are still in progress. */
@@ -225,7 +225,6 @@ final class NightlyCopy implements AutoCloseable {
 
         Repository first = retries.until(source);
         CopyBackups.Result result = new CopyBackups(cluster, first, target, request.locale())
-                .leavingTargetOpen()
                 .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE);
 
         if (!result.lost().isEmpty()) {

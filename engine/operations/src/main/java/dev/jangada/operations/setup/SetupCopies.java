@@ -137,7 +137,8 @@ record SetupCopies(Map<String, SetupRepository> usable, Map<String, Problem> fai
         for (CopySettings copy : cluster.settings().copies()) {
             try {
                 RepositoryOpener opener = cluster.repository().forCopy(copy);
-                SetupRepository found = SetupRepository.examineCopy(opener, shell, () -> passphraseOf(first, cluster));
+                SetupRepository found = SetupRepository.examineCopy(
+                        cluster.withRepository(copy), shell, () -> passphraseOf(first, cluster));
                 if (!found.clusters().isEmpty() && !found.clusters().contains(name)) {
                     throw new Problem(
                             ExitCode.REFUSED,
@@ -167,13 +168,13 @@ record SetupCopies(Map<String, SetupRepository> usable, Map<String, Problem> fai
     /** Creates those that do not exist. */
     void create(Cluster cluster) throws IOException {
         for (Map.Entry<String, SetupRepository> copy : usable.entrySet()) {
-            copy.getValue()
-                    .create(
-                            cluster.repository()
-                                    .forCopy(cluster.settings()
-                                            .copy(copy.getKey())
-                                            .orElseThrow()),
-                            cluster.user());
+            RepositoryOpener opener = cluster.repository()
+                    .forCopy(cluster.settings().copy(copy.getKey()).orElseThrow());
+            // Two empty locations can only be compared once one of them has a repository.
+            if (!copy.getValue().exists() && opener.exists()) {
+                throw new Problem(ExitCode.REFUSED, SetupMessage.COPY_APPEARED, opener.location(), copy.getKey());
+            }
+            copy.getValue().create(opener, cluster.user());
         }
     }
 }

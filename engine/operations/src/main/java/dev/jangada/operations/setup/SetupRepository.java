@@ -11,6 +11,7 @@ import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.RepositoryOverrides;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.maintenance.CopyIdentity;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -60,7 +61,7 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
                         new String(source.read(shell, location.toString()).chars()));
             }
         }
-        return exists ? opened(opener, passphrase) : new SetupRepository(false, passphrase, List.of());
+        return exists ? opened(cluster, passphrase) : new SetupRepository(false, passphrase, List.of());
     }
 
     /**
@@ -68,18 +69,19 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
      *
      * @param first the passphrase of the first repository, which is tried before the user is asked: that of a sheet opens both
      */
-    static SetupRepository examineCopy(RepositoryOpener opener, UserSetup shell, Supplier<Optional<String>> first) {
+    static SetupRepository examineCopy(Cluster ofCopy, UserSetup shell, Supplier<Optional<String>> first) {
+        RepositoryOpener opener = ofCopy.repository();
         if (!opener.exists()) {
             return new SetupRepository(false, Optional.empty(), List.of());
         }
         Optional<Path> file = missingFile(opener);
         if (file.isEmpty()) {
-            return opened(opener, Optional.empty());
+            return opened(ofCopy, Optional.empty());
         }
         Optional<String> shared = first.get();
         try {
             if (shared.isPresent()) {
-                return opened(opener, shared);
+                return opened(ofCopy, shared);
             }
         } catch (Problem problem) {
             if (!problem.code().equals("wrong-passphrase")) {
@@ -90,15 +92,17 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
             throw new Problem(ExitCode.REFUSED, SetupMessage.COPY_PASSPHRASE_NEEDED, opener.location(), file.get());
         }
         return opened(
-                opener,
+                ofCopy,
                 Optional.of(new String(new PassphraseSource.FromPrompt()
                         .read(shell, opener.location().toString())
                         .chars())));
     }
 
-    private static SetupRepository opened(RepositoryOpener opener, Optional<String> passphrase) {
+    private static SetupRepository opened(Cluster cluster, Optional<String> passphrase) {
+        RepositoryOpener opener = cluster.repository();
         try (Repository repository =
                 passphrase.isPresent() ? opener.open(Passphrase.typed(passphrase.get())) : opener.openUncached()) {
+            CopyIdentity.require(cluster, repository);
             return new SetupRepository(
                     true,
                     passphrase,

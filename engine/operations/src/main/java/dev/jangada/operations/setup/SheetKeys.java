@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,10 +140,11 @@ public final class SheetKeys {
         var gaps = new ArrayList<LocalizedMessage>();
         var keys = new StringBuilder();
         var places = new ArrayList<RecoverySheet.Place>();
+        OffsetDateTime now = OffsetDateTime.now(cluster.clock());
         for (Map.Entry<RepositoryOpener, Repository> each : open.entrySet()) {
             Repository repository = each.getValue();
             try {
-                Id key = key(each, known).orElseGet(() -> repository.keys().add(passphrase.toCharArray()));
+                Id key = key(each, known).orElseGet(() -> repository.keys().add(passphrase.toCharArray(), now));
                 keys.append(line(key, each.getKey())).append('\n');
                 places.add(new RecoverySheet.Place(each.getKey().settings(), key));
             } catch (Problem refused) {

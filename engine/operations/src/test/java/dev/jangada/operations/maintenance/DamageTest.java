@@ -49,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -95,8 +96,9 @@ class DamageTest {
     }
 
     private CopyBackups.Result copy(CopyBackups.Request request) {
-        return opened(source ->
-                new CopyBackups(stored.cluster(), source, second.repository()).run(request, CopyBackups.Listener.NONE));
+        return opened(
+                source -> new CopyBackups(stored.cluster(), source, CopyTarget.of(second.repository()), Locale.ENGLISH)
+                        .run(request, CopyBackups.Listener.NONE));
     }
 
     /** Scrubs as if a day had passed since the last run. */
@@ -465,7 +467,7 @@ class DamageTest {
         flip(pack(copied));
         check(PackSelection.all());
         assertThat(evidence(stored).isDamaged(copied)).isTrue();
-        opened(first -> new CopyBackups(second.cluster(), second.repository(), first)
+        opened(first -> new CopyBackups(second.cluster(), second.repository(), CopyTarget.of(first), Locale.ENGLISH)
                 .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE));
         assertThat(Stream.of(copied, lost).filter(evidence(stored)::isDamaged)).containsExactly(lost);
     }

@@ -16,6 +16,7 @@ import dev.jangada.volumes.store.VolumeBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +53,8 @@ class MigrateRepositoryTest {
     }
 
     private CopyBackups.Result copy() {
-        return new CopyBackups(stored.cluster(), stored.repository(), second.repository())
+        return new CopyBackups(
+                        stored.cluster(), stored.repository(), CopyTarget.of(second.repository()), Locale.ENGLISH)
                 .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE);
     }
 

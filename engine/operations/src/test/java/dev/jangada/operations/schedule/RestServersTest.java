@@ -23,6 +23,7 @@ import dev.jangada.operations.access.FakeUser;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.maintenance.CopyBackups;
+import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.operations.record.SwitchRecorder;
 import dev.jangada.problem.ExitCode;
@@ -143,7 +144,8 @@ class RestServersTest {
             source.recordUpTo(2);
             fold(source, first);
             source.catchUp(2, 3);
-            CopyBackups.Result copied = new CopyBackups(source.cluster(), source.repository(), target.repository())
+            CopyBackups.Result copied = new CopyBackups(
+                            source.cluster(), source.repository(), CopyTarget.of(target.repository()), Locale.ENGLISH)
                     .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE);
 
             assertThat(copied.exitCode()).isEqualTo(ExitCode.DONE);

@@ -30,6 +30,7 @@ public final class VolumeDataJson {
                 .put("consistency", summary.consistency().code())
                 .put("withHooks", summary.withHooks())
                 .put("id", volume.id().toString())
+                .put("original", volume.original().toString())
                 .put("started", summary.started().toString())
                 .put("finished", summary.finished().toString())
                 .put("files", summary.files())

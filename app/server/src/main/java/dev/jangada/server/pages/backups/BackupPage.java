@@ -267,7 +267,8 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                         text(BackupsMessage.TAKEN_FACT, format.took(manifest.duration()))),
                 fact(BackupsMessage.MADE_BY, manifest.tool()),
                 when(!backup.tags().isEmpty(), fact(BackupsMessage.TAGS, String.join(", ", backup.tags()))),
-                fact(BackupsMessage.HEAD_ID, code(backup.id().brief())));
+                fact(BackupsMessage.HEAD_ID, code(backup.id().brief())),
+                backup.copiedFrom().map(original -> fact(BackupsMessage.ORIGINAL_ID, code(original.brief()))));
         return sheet("in", BackupsMessage.IN_IT, facts);
     }
 

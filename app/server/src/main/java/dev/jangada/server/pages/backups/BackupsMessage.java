@@ -33,6 +33,7 @@ enum BackupsMessage implements Message {
     HEAD_SIZE,
     HEAD_TAGS,
     HEAD_ID,
+    ORIGINAL_ID,
     TAKES,
     CONTAINS_FACT,
     HOLDS_SELECTION,
