@@ -199,6 +199,11 @@ public final class RepositoryLock implements AutoCloseable {
     /** Adds work that is done once, just before the lock is released. */
     public synchronized void beforeRelease(Runnable work) {
         beforeRelease.add(work);
+}
+
+    /** Returns its file, which has another name after each refresh. */
+    public synchronized Handle file() {
+        return Locks.handle(id);
     }
 
     /** Returns the time by the holder's clock. */

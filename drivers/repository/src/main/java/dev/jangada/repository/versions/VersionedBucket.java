@@ -94,6 +94,7 @@ public final class VersionedBucket {
                 .forEach(part -> renewer.lockAll(part.bucket, part.documents, locksDeleted));
         Stream.of(FileKind.RECORD, FileKind.VOLUME_RECORD)
                 .forEach(kind -> renewer.lockAll(bucket, kind, documents, locksDeleted, _ -> {}));
+renewer.requireCompliance(bucket.location());
         return renewer.result()
                 .orElseThrow(() -> new Problem(
                         ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), Handle.CONFIG));
@@ -133,7 +134,9 @@ public final class VersionedBucket {
      */
     public void lockPacks(Set<Id> packs) {
         if (period.isPresent() && !packs.isEmpty() && versions.canLock()) {
-            new LockRenewer(period.get(), now(), Optional.empty()).lock(bucket, FileKind.PACK, packs, documents.key());
+            var renewer = new LockRenewer(period.get(), now(), Optional.empty());
+            renewer.lock(bucket, FileKind.PACK, packs, documents.key());
+            renewer.requireCompliance(bucket.location());
         }
     }
 
