@@ -40,6 +40,7 @@ import dev.jangada.operations.access.EtcdFinder;
 import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.source.SourceOpener;
+import dev.jangada.problem.Problem;
 import dev.jangada.recovery.planner.RecoveryPlanner;
 import dev.jangada.recovery.step.Recovery;
 import dev.jangada.repair.procedure.RepairProcedure;
@@ -53,6 +54,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,6 +185,22 @@ class ArrowsTest {
                 arguments(HostRestore.class, ANY_MEMBER),
                 arguments(PlaybookRunner.class, ANY_MEMBER),
                 arguments(RunPlanner.class, ANY_MEMBER));
+    }
+
+    /**
+     * Many messages share a code, so decisions use {@code Problem.is} or its nature. Findings are the exception: their codes are unique, and
+     * repair plans store them.
+     */
+    @Test
+    void nothingComparesTheCodeOfAProblem() {
+        // A switch over strings calls hashCode.
+        Set<String> comparisons = Set.of("equals", "contains", "containsKey", "startsWith", "endsWith", "hashCode");
+        assertThat(CLASSES.get(Problem.class).getMethod("code").getCallsOfSelf())
+                .filteredOn(code -> code.getOrigin().getMethodCallsFromSelf().stream()
+                        .anyMatch(call ->
+                                call.getLineNumber() == code.getLineNumber() && comparisons.contains(call.getName())))
+                .extracting(code -> code.getOriginOwner().getSimpleName())
+                .containsOnly("Observation", "HostTable");
     }
 
     @Test

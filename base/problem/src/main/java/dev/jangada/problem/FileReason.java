@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Causes of failed file operations. */
-enum FileReason implements Message {
+public enum FileReason implements Message {
     NO_SUCH_FILE("no such file"),
     NOT_PERMITTED("permission denied|operation not permitted"),
     EXISTS("file exists"),

@@ -25,6 +25,11 @@ public interface Message {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** What can end a problem with this message. */
+    default Nature nature() {
+        return Nature.LASTING;
+    }
+
     /**
      * The text in a language.
      *

@@ -1,5 +1,6 @@
 package dev.jangada.problem;
 
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +57,37 @@ public final class Problem extends RuntimeException {
         return message.message();
     }
 
+    /** Whether the problem has one of these messages. Unlike its {@link #code}, a message is unique. */
+    public boolean is(Message... messages) {
+        return List.of(messages).contains(message());
+    }
+
+    /** The nature of its message, or else of the first of its causes that is not lasting. */
+    public Nature nature() {
+        for (Throwable each = this; each != null; each = each.getCause()) {
+            if (each instanceof Problem problem && problem.message().nature() != Nature.LASTING) {
+                return problem.message().nature();
+            }
+        }
+        return Nature.LASTING;
+    }
+
+    /** Whether the same work can succeed later, because something could not be reached. */
+    public boolean isTransient() {
+        return nature() == Nature.TRANSIENT;
+    }
+
+    /** Whether the storage of a repository has no space left. */
+    public boolean isRepositoryFull() {
+        return nature() == Nature.REPOSITORY_FULL;
+    }
+
     /** The message with its arguments. */
     public LocalizedMessage localized() {
         return message;
     }
 
-    /** The stable code of the problem, for scripts: {@link Message#code()}. */
+    /** The stable code of the problem, for scripts: {@link Message#code()}. Java code decides by {@link #is} instead. */
     public String code() {
         return message.code();
     }

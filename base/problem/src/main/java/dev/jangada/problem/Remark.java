@@ -1,16 +1,23 @@
 package dev.jangada.problem;
 
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stored warning, reason or result. It keeps its text in both languages, because a later release may no longer have the message.
  *
  * @param code the {@link Message#code() code} of the original message
+ * @param nature that of the original problem; it is not stored, and does not count for equality
  */
-public record Remark(String code, String english, String portuguese) implements Message {
+public record Remark(String code, String english, String portuguese, Nature nature) implements Message {
 
     private static final Locale PORTUGUESE = Locale.of("pt", "BR");
+
+    /** A remark that was stored. */
+    public Remark(String code, String english, String portuguese) {
+        this(code, english, portuguese, Nature.LASTING);
+    }
 
     /** A message as it reads now. */
     public static Remark of(LocalizedMessage message) {
@@ -19,7 +26,7 @@ public record Remark(String code, String english, String portuguese) implements 
 
     /** The message of a problem. */
     public static Remark of(Problem problem) {
-        return of(problem.localized());
+        return new Remark(problem.code(), problem.in(Locale.ENGLISH), problem.in(PORTUGUESE), problem.nature());
     }
 
     /** This text as an argument of another message. */
@@ -35,5 +42,18 @@ public record Remark(String code, String english, String portuguese) implements 
     @Override
     public String in(Locale locale, @Nullable Object... arguments) {
         return locale.getLanguage().equals(PORTUGUESE.getLanguage()) ? portuguese : english;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Remark remark
+                && code.equals(remark.code)
+                && english.equals(remark.english)
+                && portuguese.equals(remark.portuguese);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(code, english, portuguese);
     }
 }

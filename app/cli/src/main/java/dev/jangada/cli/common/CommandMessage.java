@@ -57,6 +57,8 @@ public enum CommandMessage implements Message {
     NO_RETENTION_IN,
     FLEET_AND_CONFIG,
     DRY_RUN,
+    NO_SETTINGS,
+    NO_CLUSTER_NAME,
     USER_CLUSTER_BYPASSED,
     USER_CLUSTER_NOT_COMBINED,
     USAGE_DURATION

@@ -3,10 +3,16 @@ package dev.jangada.cli.common;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.access.AccessMessage;
 import dev.jangada.operations.access.FleetMember;
+import dev.jangada.operations.change.ChangeMessage;
 import dev.jangada.operations.fleet.UserFleet;
+import dev.jangada.operations.notify.NotifierMessage;
+import dev.jangada.operations.record.RecordMessage;
+import dev.jangada.operations.recover.RecoveryMessage;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.SettingsFile;
+import dev.jangada.volumes.mount.MountMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,14 +45,19 @@ final class UserFleetArguments {
     private static final List<String> VARIABLES_OF_A_CLUSTER = List.of("JANGADA_REPOSITORY", "ETCDCTL_ENDPOINTS");
 
     /** The codes of the errors of commands that lack settings. */
-    private static final Set<String> NEEDS_SETTINGS = Set.of(
-            "no-repository",
-            "no-hosts",
-            "no-cluster-name",
-            "no-settings",
-            "no-targets",
-            "no-inventory",
-            "recorder-needs-etcd");
+    private static final Set<Message> NEEDS_SETTINGS = Set.of(
+            CommandMessage.NO_SETTINGS,
+            CommandMessage.NO_CLUSTER_NAME,
+            AccessMessage.NO_REPOSITORY,
+            AccessMessage.NO_HOSTS,
+            AccessMessage.NO_CLUSTER_NAME,
+            ChangeMessage.NO_REPOSITORY,
+            ChangeMessage.NO_INVENTORY,
+            RecoveryMessage.NO_REPOSITORY,
+            RecoveryMessage.NO_HOSTS,
+            MountMessage.NO_HOSTS,
+            NotifierMessage.NO_TARGETS,
+            RecordMessage.RECORDER_NEEDS_ETCD);
 
     private final Terminal terminal;
     private final GlobalOptions globals;
@@ -205,7 +216,7 @@ final class UserFleetArguments {
         try {
             return command.getAsInt();
         } catch (CommandLine.ExecutionException e) {
-            if (e.getCause() instanceof Problem missing && NEEDS_SETTINGS.contains(missing.code())) {
+            if (e.getCause() instanceof Problem missing && NEEDS_SETTINGS.contains(missing.message())) {
                 throw explanation.apply(missing);
             }
             throw e;

@@ -3,9 +3,12 @@ package dev.jangada.cli.etcd;
 import dev.jangada.cli.common.GlobalOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.etcd.storage.EtcdFile;
+import dev.jangada.etcd.storage.EtcdFileMessage;
 import dev.jangada.etcd.storage.OpenOptions;
+import dev.jangada.etcd.storage.bolt.BoltMessage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +20,8 @@ import picocli.CommandLine.Parameters;
 /** The etcd file that a command reads, and the options that say how to open it. */
 final class EtcdFileOption {
 
-    /** The code of the problem that a running etcd uses the file. */
-    private static final String HELD = "held";
-
     /** Codes of remarks that are normal for a member's data, and so no warning. */
-    private static final Set<String> USUAL = Set.of("log-applied", "no-checksum");
+    private static final Set<Message> USUAL = Set.of(EtcdFileMessage.LOG_APPLIED, EtcdFileMessage.NO_CHECKSUM);
 
     @Parameters(index = "0", paramLabel = "FILE", descriptionKey = "etcd.file")
     Path path;
@@ -60,7 +60,7 @@ final class EtcdFileOption {
             return opening.apply(
                     path, new OpenOptions(force || globals.etcdForce(), uncommitted, usual.temporaryDirectory()));
         } catch (Problem problem) {
-            if (problem.code().equals(HELD)) {
+            if (problem.is(BoltMessage.HELD)) {
                 throw new Problem(problem, ExitCode.REFUSED, EtcdCommandMessage.ETCD_HELD_FORCE, path);
             }
             throw problem;
@@ -75,7 +75,7 @@ final class EtcdFileOption {
     /** Prints remarks; with {@code -q} only unusual ones. */
     static void print(Jangada jangada, List<LocalizedMessage> remarks) {
         for (LocalizedMessage remark : remarks) {
-            if (!jangada.terminal().isQuiet() || !USUAL.contains(remark.code())) {
+            if (!jangada.terminal().isQuiet() || !USUAL.contains(remark.message())) {
                 jangada.terminal()
                         .note(
                                 EtcdCommandMessage.ETCD_NOTE,

@@ -13,6 +13,7 @@ import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.common.SelectionOptions;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.dump.DumpMessage;
 import dev.jangada.kube.dump.DumpOptions;
 import dev.jangada.kube.dump.DumpResult;
 import dev.jangada.kube.dump.DumpWriter;
@@ -48,9 +49,6 @@ import picocli.CommandLine.Parameters;
 public final class DumpCommand implements Callable<Integer> {
 
     private static final int KINDS_AT_A_TIME = 4;
-
-    /** The code of a gap whose objects were read, but not completely. */
-    private static final String PARTIAL = "partial-objects";
 
     private final Jangada jangada;
 
@@ -131,7 +129,7 @@ public final class DumpCommand implements Callable<Integer> {
             SelectionOptions.warnOfUnusedNames(jangada, options.selection());
         }
         Map<Boolean, List<Gap>> gaps = result.gaps().stream()
-                .collect(Collectors.partitioningBy(gap -> gap.problem().code().equals(PARTIAL)));
+                .collect(Collectors.partitioningBy(gap -> gap.problem().is(DumpMessage.PARTIAL_OBJECTS)));
         gaps.getOrDefault(true, List.of())
                 .forEach(gap -> terminal.note(ObjectsMessage.DUMP_REMARK, gap.name(), gap.problem()));
         GapNotes.print(terminal, gaps.getOrDefault(false, List.of()));

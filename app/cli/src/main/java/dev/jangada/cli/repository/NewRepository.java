@@ -10,6 +10,7 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.versions.VersionedBucket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,6 @@ import java.util.Optional;
  */
 public record NewRepository(
         String id, String location, boolean isGuarded, Optional<Path> passphraseFile, boolean isGenerated) {
-
-    private static final String EXISTS = "already-a-repository";
 
     /**
      * Creates the repository.
@@ -72,7 +71,7 @@ public record NewRepository(
 
     /** Whether {@link #create} has failed because there is a repository already. */
     public static boolean exists(Problem problem) {
-        return problem.code().equals(EXISTS);
+        return problem.is(RepositoryMessage.ALREADY_A_REPOSITORY);
     }
 
     private static boolean generate(Path file) {

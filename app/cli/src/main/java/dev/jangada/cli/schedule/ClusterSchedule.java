@@ -6,6 +6,7 @@ import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.backup.schedule.UnitOptions;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
+import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.files.Directories;
@@ -49,7 +50,7 @@ record ClusterSchedule(Jangada jangada, String cluster) {
         String cluster = jangada.globals()
                 .cluster()
                 .name()
-                .orElseThrow(() -> new Problem(ExitCode.USAGE, ScheduleCommandMessage.NO_CLUSTER_NAME));
+                .orElseThrow(() -> new Problem(ExitCode.USAGE, CommandMessage.NO_CLUSTER_NAME));
         return new ClusterSchedule(jangada, cluster);
     }
 
@@ -112,7 +113,7 @@ record ClusterSchedule(Jangada jangada, String cluster) {
         Path settings =
                 jangada.globals().config().orElse(SettingsFile.DEFAULT_NAME).toAbsolutePath();
         if (!Files.exists(settings)) {
-            throw new Problem(ExitCode.USAGE, ScheduleCommandMessage.NO_SETTINGS);
+            throw new Problem(ExitCode.USAGE, CommandMessage.NO_SETTINGS);
         }
         String language = jangada.terminal().locale().getLanguage().equals("pt") ? "pt-BR" : "en";
         ScheduleSettings schedule = jangada.globals().settings().schedule();

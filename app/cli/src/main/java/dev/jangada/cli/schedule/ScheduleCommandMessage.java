@@ -4,8 +4,6 @@ import dev.jangada.problem.Message;
 
 /** The messages of this package. */
 public enum ScheduleCommandMessage implements Message {
-    NO_SETTINGS,
-    NO_CLUSTER_NAME,
     TWO_SCOPES,
     NO_PROGRAM,
     CONTROL_CHARACTER,

@@ -22,6 +22,7 @@ import dev.jangada.operations.status.DiagnosedStatus;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.settings.Settings;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,9 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that the pages show of a cluster. */
 public final class ClusterData implements AutoCloseable {
-
-    /** Of {@code RepositoryMessage}; a mistyped passphrase can be typed again. */
-    private static final String WRONG_PASSPHRASE = "wrong-passphrase";
 
     private static final Pattern BACKUP_ID = Pattern.compile("[0-9a-f]{8,64}");
 
@@ -149,7 +147,7 @@ public final class ClusterData implements AutoCloseable {
         try {
             return Optional.of(repository.get());
         } catch (Problem problem) {
-            if (problem.exitCode() == ExitCode.USAGE || problem.code().equals(WRONG_PASSPHRASE)) {
+            if (problem.exitCode() == ExitCode.USAGE || problem.is(RepositoryMessage.WRONG_PASSPHRASE)) {
                 throw problem;
             }
             served.cluster().user().notices().warn(problem);

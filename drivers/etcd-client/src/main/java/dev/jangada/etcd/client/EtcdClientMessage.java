@@ -1,9 +1,11 @@
 package dev.jangada.etcd.client;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
+import java.util.Set;
 
 /** The messages of this package, in English and Portuguese. */
-enum EtcdClientMessage implements Message {
+public enum EtcdClientMessage implements Message {
     NO_ENDPOINT,
     CERTIFICATE_WITHOUT_KEY,
     CERTIFICATE_OVER,
@@ -53,5 +55,23 @@ enum EtcdClientMessage implements Message {
     NOT_COMPARED,
     HASH_NOT_GIVEN,
     NO_FOLDER,
-    KINE
+    KINE;
+
+    @Override
+    public Nature nature() {
+        return Set.of(
+                                UNKNOWN_HOST,
+                                REFUSED_BY_SERVER,
+                                NOT_LISTENING,
+                                NO_ANSWER,
+                                NO_LEADER,
+                                NO_MEMBER,
+                                BROKEN,
+                                STREAM_BROKE,
+                                STREAM_DAMAGED,
+                                LOGIN_WITHOUT_MAJORITY)
+                        .contains(this)
+                ? Nature.TRANSIENT
+                : Nature.LASTING;
+    }
 }

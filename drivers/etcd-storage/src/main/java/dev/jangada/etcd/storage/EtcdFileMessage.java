@@ -2,7 +2,8 @@ package dev.jangada.etcd.storage;
 
 import dev.jangada.problem.Message;
 
-enum EtcdFileMessage implements Message {
+/** The messages about etcd's files. */
+public enum EtcdFileMessage implements Message {
     NO_DB_IN_DIRECTORY,
     NO_DB_IN_ARCHIVE,
     ARCHIVE_DAMAGED,

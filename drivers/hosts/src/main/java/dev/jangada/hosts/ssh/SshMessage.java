@@ -1,6 +1,7 @@
 package dev.jangada.hosts.ssh;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
 
 /** The messages about SSH. Callers handle some of them, such as an unknown host key. */
 public enum SshMessage implements Message {
@@ -104,5 +105,10 @@ public enum SshMessage implements Message {
     /** CanonicalDomains is set: where, host. */
     CANONICAL_DOMAINS,
     PUBLIC_KEY_WITHOUT_AGENT,
-    SERVER_KEY_UNKNOWN
+    SERVER_KEY_UNKNOWN;
+
+    @Override
+    public Nature nature() {
+        return this == NO_ANSWER ? Nature.TRANSIENT : Nature.LASTING;
+    }
 }

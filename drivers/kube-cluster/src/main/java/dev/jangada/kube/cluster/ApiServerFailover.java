@@ -1,9 +1,11 @@
 package dev.jangada.kube.cluster;
 
+import dev.jangada.kube.cluster.client.ClientMessage;
 import dev.jangada.kube.cluster.client.Environment;
 import dev.jangada.kube.cluster.client.Kubeconfig;
 import dev.jangada.kube.cluster.client.ServerAddress;
 import dev.jangada.kube.cluster.client.Timeouts;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -33,14 +35,14 @@ final class ApiServerFailover {
     private static final int DEFAULT_PORT = 6443;
 
     /** Failures of one server or of the route to it. Other servers would repeat any other failure, such as rejected credentials. */
-    private static final Set<String> SERVER_FAILURES = Set.of(
-            "connection-refused",
-            "timed-out",
-            "unreachable",
-            "unknown-host",
-            "tls-failed",
-            "refused-by-server",
-            "server-certificate-expired");
+    private static final Set<Message> SERVER_FAILURES = Set.of(
+            ClientMessage.CONNECTION_REFUSED,
+            ClientMessage.TIMED_OUT,
+            ClientMessage.UNREACHABLE,
+            ClientMessage.UNKNOWN_HOST,
+            ClientMessage.TLS_FAILED,
+            ClientMessage.REFUSED_BY_SERVER,
+            ClientMessage.SERVER_CERTIFICATE_EXPIRED);
 
     private final KubeconfigContext access;
     private final Environment environment;
@@ -126,7 +128,7 @@ final class ApiServerFailover {
         try {
             return LiveCluster.open(access, kubeconfig.at(server, ""), replaced, environment, timeouts, ifChosen);
         } catch (Problem problem) {
-            if (!problem.code().equals("bad-server-certificate")) {
+            if (!problem.is(ClientMessage.BAD_SERVER_CERTIFICATE)) {
                 throw problem;
             }
             // The SSH address of a node need not be in its certificate. kubeadm puts this name into that of every API
@@ -145,7 +147,7 @@ final class ApiServerFailover {
     }
 
     private static boolean isServerFailure(Throwable failure) {
-        return failure instanceof Problem problem && SERVER_FAILURES.contains(problem.code());
+        return failure instanceof Problem problem && SERVER_FAILURES.contains(problem.message());
     }
 
     /** If the kubeconfig names no node, its port may be that of a load balancer, so the default port is tried too. */

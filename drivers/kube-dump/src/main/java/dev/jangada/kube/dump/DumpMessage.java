@@ -2,7 +2,8 @@ package dev.jangada.kube.dump;
 
 import dev.jangada.problem.Message;
 
-enum DumpMessage implements Message {
+/** The messages about dumps. */
+public enum DumpMessage implements Message {
     NO_KIND_SELECTED,
     TARGET_EXISTS,
     TARGET_IS_FILE,

@@ -8,13 +8,11 @@ import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.TruncatedFileException;
 import dev.jangada.repository.damage.DamageMessage;
 import dev.jangada.repository.format.MalformedException;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
 
 /** Converts exceptions into the reason why a file or blob cannot be read. */
 public final class DamageReason {
-
-    /** The code of a read error of the disk. */
-    private static final String CANNOT_READ = "cannot-read";
 
     private DamageReason() {}
 
@@ -24,7 +22,7 @@ public final class DamageReason {
      * @throws Problem the given problem itself if it is about something else, such as an unreachable server
      */
     public static LocalizedMessage ofOrThrow(Problem problem) {
-        if (problem.exitCode() != ExitCode.CORRUPT && !problem.code().equals(CANNOT_READ)) {
+        if (problem.exitCode() != ExitCode.CORRUPT && !problem.is(RepositoryMessage.CANNOT_READ)) {
             throw problem;
         }
         return of(problem);

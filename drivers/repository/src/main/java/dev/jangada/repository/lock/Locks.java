@@ -2,6 +2,7 @@ package dev.jangada.repository.lock;
 
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
@@ -20,12 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Takes, lists and removes the locks of a repository. Reading and backups take shared locks; operations that delete
@@ -42,12 +40,8 @@ public final class Locks {
     private static final Duration SKEW = Duration.ofMinutes(1);
 
     /** Codes of refusals that end without intervention. */
-    private static final Set<String> IN_USE = Stream.of(
-                    RepositoryMessage.LOCKED,
-                    RepositoryMessage.LOCKED_EXCLUSIVELY,
-                    RepositoryMessage.LOCKED_FROM_THE_FUTURE)
-            .map(message -> message.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final Set<Message> IN_USE = Set.of(
+            RepositoryMessage.LOCKED, RepositoryMessage.LOCKED_EXCLUSIVELY, RepositoryMessage.LOCKED_FROM_THE_FUTURE);
 
     private final EncryptedFiles files;
     private final LocalLockRegistry registry;
@@ -98,7 +92,7 @@ public final class Locks {
 
     /** Whether a problem means that another client is using the repository, so that a later attempt can succeed. */
     public static boolean isInUse(Problem problem) {
-        return IN_USE.contains(problem.code());
+        return IN_USE.contains(problem.message());
     }
 
     /** Lists all readable locks. */

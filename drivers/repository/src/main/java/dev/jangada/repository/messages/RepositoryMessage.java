@@ -1,6 +1,7 @@
 package dev.jangada.repository.messages;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
 
 /** The messages of this module. */
 public enum RepositoryMessage implements Message {
@@ -84,5 +85,13 @@ public enum RepositoryMessage implements Message {
     MIGRATION_MAY_NOT_DELETE,
     MIGRATION_DAMAGED,
     MIGRATION_UNVERIFIED,
-    MIGRATION_OLD_CLIENT
+    MIGRATION_OLD_CLIENT;
+
+    @Override
+    public Nature nature() {
+        if (this == DISK_FULL || this == NESTED_DISK_FULL) {
+            return Nature.REPOSITORY_FULL;
+        }
+        return this == UNREACHABLE || this == S3_CLOCK ? Nature.TRANSIENT : Nature.LASTING;
+    }
 }

@@ -49,9 +49,6 @@ import java.util.stream.Collectors;
  */
 public final class BackupSource implements ObjectSource {
 
-    /** The code of {@link BackupMessage#RECORDED_PARTIAL}. */
-    private static final String PARTIAL = "recorded-partial";
-
     /** How many files are sorted at a time; an entry takes about 330 bytes. */
     private static final int FILES_AT_A_TIME = 10_000;
 
@@ -105,7 +102,7 @@ public final class BackupSource implements ObjectSource {
     @Override
     public Coverage coverage() {
         List<Gap> gaps = manifest.gaps().stream()
-                .filter(gap -> !gap.problem().code().equals(PARTIAL))
+                .filter(gap -> !gap.problem().is(BackupMessage.RECORDED_PARTIAL))
                 .toList();
         Set<String> incomplete = gaps.stream().map(Gap::name).collect(Collectors.toSet());
         return new Coverage(

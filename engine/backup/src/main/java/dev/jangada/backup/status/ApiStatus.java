@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.kube.cluster.ApiErrors;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
@@ -42,9 +43,6 @@ public record ApiStatus(
 
     private static final GroupKind NODE = new GroupKind("", "Node");
 
-    private static final Set<String> CREDENTIAL_PROBLEMS =
-            Set.of("unauthenticated", "forbidden", "bad-credentials", "credential-plugin-failed", "plugin-not-allowed");
-
     /** A status without the PVCs and the platform. */
     public ApiStatus(
             Optional<Problem> down,
@@ -74,8 +72,7 @@ public record ApiStatus(
 
     /** Whether the API server could be checked. A wrong kubeconfig or rejected credentials say nothing about the cluster. */
     public boolean isAsked() {
-        return down.stream()
-                .noneMatch(why -> why.exitCode() == ExitCode.USAGE || CREDENTIAL_PROBLEMS.contains(why.code()));
+        return down.stream().noneMatch(why -> why.exitCode() == ExitCode.USAGE || ApiErrors.isAboutCredentials(why));
     }
 
     /** Whether it was asked and no answer came in time, so that it may be up. */

@@ -2,6 +2,7 @@ package dev.jangada.backup.status;
 
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.etcd.client.Endpoint;
+import dev.jangada.etcd.client.EtcdClientMessage;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.problem.Problem;
@@ -52,7 +53,7 @@ public record EtcdStatus(
         /** Whether it could not be asked, so that it may well be running: it did not answer in time, or rejected the credentials. */
         public boolean isUnknown() {
             return status.isEmpty()
-                    && problem.filter(why -> !why.code().equals("not-listening"))
+                    && problem.filter(why -> !why.is(EtcdClientMessage.NOT_LISTENING))
                             .isPresent();
         }
 

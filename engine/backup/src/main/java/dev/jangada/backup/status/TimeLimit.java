@@ -1,8 +1,10 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.etcd.client.EtcdClientMessage;
+import dev.jangada.hosts.ssh.SshMessage;
+import dev.jangada.kube.cluster.ApiErrors;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,8 @@ record TimeLimit(Supplier<Duration> asked) {
     /** Whether a problem only says that no answer came in time, which a slow network or a busy workstation can cause too. */
     static boolean isTimeout(Problem problem) {
         return problem.message() == StatusMessage.NOT_IN_TIME
-                || Set.of("timed-out", "no-answer").contains(problem.code());
+                || ApiErrors.isTimeout(problem)
+                || problem.is(EtcdClientMessage.NO_ANSWER, SshMessage.NO_ANSWER);
     }
 
     /** Adds how to wait longer, if the problem is the time limit of a check. */

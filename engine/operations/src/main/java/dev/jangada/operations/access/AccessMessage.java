@@ -1,6 +1,7 @@
 package dev.jangada.operations.access;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
 
 /** What is said when a cluster, its etcd or a repository is looked for and opened. */
 public enum AccessMessage implements Message {
@@ -68,5 +69,11 @@ public enum AccessMessage implements Message {
     USE_COPY,
     COPY_MISSING,
     HEAL_FROM_COPY,
-    UPLOADS_NOT_LOCKED
+    UPLOADS_NOT_LOCKED;
+
+    /** A command that prints the passphrase often asks a server. */
+    @Override
+    public Nature nature() {
+        return this == PASSPHRASE_COMMAND_FAILED || this == NOT_MOUNTED ? Nature.TRANSIENT : Nature.LASTING;
+    }
 }

@@ -3,6 +3,7 @@ package dev.jangada.operations.access;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
+import dev.jangada.etcd.client.EtcdClientMessage;
 import dev.jangada.files.UserText;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
@@ -25,9 +26,6 @@ public record EtcdFinder(UserSetup user, EtcdOverrides overrides) {
 
     private static final String USER = "ETCDCTL_USER";
     private static final String PASSWORD = "ETCDCTL_PASSWORD";
-
-    /** The code of what an etcd client says of a server without TLS. */
-    private static final String NO_TLS = "no-tls";
 
     private static final int MOST_BYTES_OF_PASSWORD = 1 << 16;
 
@@ -115,7 +113,7 @@ public record EtcdFinder(UserSetup user, EtcdOverrides overrides) {
             var _ = client.status(tls);
             return true;
         } catch (Problem problem) {
-            return !problem.code().equals(NO_TLS);
+            return !problem.is(EtcdClientMessage.NO_TLS);
         }
     }
 

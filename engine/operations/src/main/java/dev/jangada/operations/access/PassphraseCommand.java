@@ -3,6 +3,7 @@ package dev.jangada.operations.access;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
+import dev.jangada.problem.FileReason;
 import dev.jangada.problem.Problem;
 import java.io.File;
 import java.io.IOException;
@@ -106,10 +107,10 @@ public record PassphraseCommand(List<String> words) {
     private Problem notStarted(IOException e) {
         Problem reason = FileFailure.reason(e);
         // One that is there may name an interpreter that is not.
-        boolean missing = reason.code().equals("no-such-file") && !new File(program()).exists();
+        boolean missing = reason.is(FileReason.NO_SUCH_FILE) && !new File(program()).exists();
         AccessMessage why = missing
                 ? AccessMessage.PASSPHRASE_COMMAND_MISSING
-                : reason.code().equals("not-permitted")
+                : reason.is(FileReason.NOT_PERMITTED)
                         ? AccessMessage.PASSPHRASE_COMMAND_DENIED
                         : AccessMessage.PASSPHRASE_COMMAND_BROKEN;
         return new Problem(e, ExitCode.FAILED, why, program(), reason);

@@ -13,6 +13,7 @@ import dev.jangada.repository.backend.UploadLock;
 import dev.jangada.repository.backend.s3.BucketReader;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.lock.LockWait;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.versions.OldVersions;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RepositorySettings;
@@ -27,10 +28,6 @@ import java.util.function.Supplier;
 
 /** Finds, opens and creates the backup repository of a user. One opener warns of each thing only once. */
 public final class RepositoryOpener {
-
-    private static final String CERTIFICATE_UNKNOWN = "certificate-unknown";
-    private static final String NOT_A_REPOSITORY = "not-a-repository";
-    private static final String WRONG_PASSPHRASE = "wrong-passphrase";
 
     private final UserSetup user;
     private final RepositoryOverrides overrides;
@@ -174,7 +171,7 @@ public final class RepositoryOpener {
             } catch (Problem problem) {
                 throw withCopies(
                         notMounted(location)
-                                .filter(missing -> problem.code().equals(NOT_A_REPOSITORY))
+                                .filter(missing -> problem.is(RepositoryMessage.NOT_A_REPOSITORY))
                                 .orElseGet(() -> withRemedy(problem, location)),
                         location);
             } finally {
@@ -225,11 +222,13 @@ public final class RepositoryOpener {
 
     /** The usual advice for a missing repository is to create one, which would hide the loss of one that has copies, or is a copy. */
     private Problem withCopies(Problem problem, RepositoryLocation location) {
-        if (user.settings().get().copies().isEmpty() || problem.code().equals(WRONG_PASSPHRASE) || !isOwn(location)) {
+        if (user.settings().get().copies().isEmpty()
+                || problem.is(RepositoryMessage.WRONG_PASSPHRASE)
+                || !isOwn(location)) {
             return problem;
         }
         var advice = new CopyAdvice(user.settings());
-        boolean isMissing = problem.code().equals(NOT_A_REPOSITORY);
+        boolean isMissing = problem.is(RepositoryMessage.NOT_A_REPOSITORY);
         return copy().map(copy -> isMissing ? advice.copyMissing(problem, copy) : problem)
                 .orElseGet(() -> advice.useCopy(
                         isMissing
@@ -255,7 +254,7 @@ public final class RepositoryOpener {
         try {
             return Repository.open(connect(location), passphrase.chars(), locking(location, options));
         } catch (Problem wrong) {
-            if (wrong.code().equals(WRONG_PASSPHRASE)) {
+            if (wrong.is(RepositoryMessage.WRONG_PASSPHRASE)) {
                 for (char[] older : passphrase.older()) {
                     Optional<Repository> opened = tried(location, older, options);
                     if (opened.isPresent()) {
@@ -373,7 +372,7 @@ public final class RepositoryOpener {
 
     /** The module that speaks TLS does not know which option names the CA certificate. */
     static Problem withRemedy(Problem problem, RepositoryLocation location) {
-        return problem.code().equals(CERTIFICATE_UNKNOWN)
+        return problem.is(RepositoryMessage.CERTIFICATE_UNKNOWN)
                 ? new Problem(
                         problem,
                         problem.exitCode(),

@@ -34,8 +34,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Backs up a running cluster from its API server, its etcd and its hosts. {@link #plan} connects to them, and {@link #run} stores the
@@ -143,13 +141,11 @@ public final class CreateBackup implements AutoCloseable {
             String cluster, Selection selection, boolean hasEtcd, boolean hasHostFiles, boolean hasVolumes) {}
 
     /** The warnings about a configured part that could not be read. */
-    private static final Set<String> MISSING_PARTS = Stream.<Message>of(
-                    BackupOperationMessage.WITHOUT_ETCD,
-                    BackupOperationMessage.WITHOUT_HOSTS,
-                    BackupMessage.HOST_NOT_READ,
-                    BackupMessage.HOST_PARTLY_READ)
-            .map(Message::code)
-            .collect(Collectors.toSet());
+    private static final Set<Message> MISSING_PARTS = Set.of(
+            BackupOperationMessage.WITHOUT_ETCD,
+            BackupOperationMessage.WITHOUT_HOSTS,
+            BackupMessage.HOST_NOT_READ,
+            BackupMessage.HOST_PARTLY_READ);
 
     private final Cluster cluster;
     private final Request request;
@@ -253,7 +249,8 @@ public final class CreateBackup implements AutoCloseable {
         }
         // Not Backup.isWhole(): a limited backup has no holds, and one that omits a part keeps the earlier ones.
         boolean isWhole = created.backup().complete()
-                && created.manifest().warnings().stream().noneMatch(warning -> MISSING_PARTS.contains(warning.code()))
+                && created.manifest().warnings().stream()
+                        .noneMatch(warning -> MISSING_PARTS.contains(warning.message()))
                 && volumes.map(VolumeRun::isComplete).orElse(true);
         return new Result(
                 created, volumes, !withVolumes && cluster.settings().volumes().enabled(), isWhole);

@@ -3,9 +3,11 @@ package dev.jangada.operations.drill;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.drill.programs.ProgramsMessage;
 import dev.jangada.drill.report.CheckResult;
 import dev.jangada.drill.report.DrillReport;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.time.Duration;
@@ -16,8 +18,9 @@ import java.util.Set;
 /** Converts the report of a drill to what is stored and shown. */
 final class DrillRecords {
 
-    /** The codes of obstacles that tell the user to specify a file, without knowing the options for it. */
-    private static final Set<String> ASKS_FOR_BINARY = Set.of("not-on-node", "not-copied", "wrong-architecture");
+    /** The obstacles that tell the user to specify a file, without knowing the options for it. */
+    private static final Set<Message> ASKS_FOR_BINARY =
+            Set.of(ProgramsMessage.NOT_ON_NODE, ProgramsMessage.NOT_COPIED, ProgramsMessage.WRONG_ARCHITECTURE);
 
     private DrillRecords() {}
 
@@ -68,7 +71,7 @@ final class DrillRecords {
     }
 
     private static LocalizedMessage withOptions(Problem obstacle) {
-        return ASKS_FOR_BINARY.contains(obstacle.code())
+        return ASKS_FOR_BINARY.contains(obstacle.message())
                 ? LocalizedMessage.of(DrillOperationMessage.BINARY_OPTIONS, obstacle)
                 : obstacle.localized();
     }

@@ -2,6 +2,7 @@ package dev.jangada.operations.fleet;
 
 import dev.jangada.files.Directories;
 import dev.jangada.files.UserFolders;
+import dev.jangada.kube.cluster.ApiErrors;
 import dev.jangada.kube.cluster.ClusterEndpoint;
 import dev.jangada.operations.access.AccessMessage;
 import dev.jangada.operations.access.FleetMember;
@@ -21,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,8 +30,6 @@ import java.util.stream.Stream;
  * any directory. The directory need not exist.
  */
 public record UserFleet(UserFolders folders) {
-    /** The codes with which a kubeconfig says that it knows no cluster at all. */
-    private static final Set<String> NO_CLUSTERS = Set.of("no-kubeconfig", "empty-kubeconfig", "no-contexts");
 
     public Path directory() {
         return folders.config().resolve("jangada").resolve("clusters");
@@ -91,7 +89,7 @@ public record UserFleet(UserFolders folders) {
         try {
             current = ClusterEndpoint.of(Optional.empty(), Optional.empty(), folders.environment());
         } catch (Problem problem) {
-            if (NO_CLUSTERS.contains(problem.code())
+            if (ApiErrors.isWithoutContexts(problem)
                     && folders.environment().getOrDefault("KUBECONFIG", "").isBlank()) {
                 return Optional.empty();
             }

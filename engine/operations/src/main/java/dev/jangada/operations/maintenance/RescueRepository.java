@@ -11,6 +11,7 @@ import dev.jangada.operations.catalog.DataKind;
 import dev.jangada.operations.catalog.ExpiredData;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
@@ -19,6 +20,7 @@ import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.versions.BucketHistory;
 import dev.jangada.repository.versions.VersionsMessage;
+import dev.jangada.volumes.maintenance.MaintenanceMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -118,8 +120,8 @@ public final class RescueRepository {
     }
 
     /** What the states of the backups already say. These messages would advise a check of the bucket. */
-    private static final Set<String> IN_STATES =
-            Set.of(UpkeepMessage.COPY_DAMAGED.code(), UpkeepMessage.VOLUME_NOT_COPIED.code(), "volume-backups-missing");
+    private static final Set<Message> IN_STATES = Set.of(
+            UpkeepMessage.COPY_DAMAGED, UpkeepMessage.VOLUME_NOT_COPIED, MaintenanceMessage.VOLUME_BACKUPS_MISSING);
 
     private final Cluster cluster;
 
@@ -224,7 +226,7 @@ public final class RescueRepository {
             }
             changes.putAll(copied.changes());
             Stream.concat(copied.lost().stream(), copied.skipped().stream())
-                    .filter(problem -> !IN_STATES.contains(problem.code()))
+                    .filter(problem -> !IN_STATES.contains(problem.message()))
                     .forEach(problems::add);
         }
         backups.sort(Comparator.comparing(Found::received));

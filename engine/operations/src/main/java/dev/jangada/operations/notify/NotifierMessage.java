@@ -2,7 +2,8 @@ package dev.jangada.operations.notify;
 
 import dev.jangada.problem.Message;
 
-enum NotifierMessage implements Message {
+/** The messages about notifications. */
+public enum NotifierMessage implements Message {
     NOT_SENT,
     PING_NOT_SENT,
     PARTLY_SENT,

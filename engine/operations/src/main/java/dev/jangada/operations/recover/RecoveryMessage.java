@@ -3,7 +3,7 @@ package dev.jangada.operations.recover;
 import dev.jangada.problem.Message;
 
 /** Why a procedure cannot be planned or found. */
-enum RecoveryMessage implements Message {
+public enum RecoveryMessage implements Message {
     NO_HOSTS,
     NO_ETCD_HOSTS,
     /** A host that is not known: name, the known ones. */

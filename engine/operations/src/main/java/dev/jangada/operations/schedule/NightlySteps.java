@@ -33,6 +33,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PruneResult;
 import dev.jangada.settings.ScheduleSettings;
@@ -161,7 +162,7 @@ final class NightlySteps implements AutoCloseable {
         try {
             return work.get();
         } catch (Problem full) {
-            if (!isFull(full)
+            if (!full.isRepositoryFull()
                     || prunedForSpace != null
                     || schedule.prune().every().isEmpty()
                     || UnlessAppendOnly.isAppendOnly(cluster, this::repository)) {
@@ -187,11 +188,6 @@ final class NightlySteps implements AutoCloseable {
         return new PruneRepository(cluster, repository())
                 .run(options, plan -> !plan.isEmpty())
                 .freedBytes();
-    }
-
-    private static boolean isFull(Throwable problem) {
-        return problem instanceof Problem known && known.code().equals("disk-full")
-                || problem.getCause() != null && isFull(problem.getCause());
     }
 
     private Done create() {
@@ -285,7 +281,7 @@ final class NightlySteps implements AutoCloseable {
         try {
             return forgetNow(policy);
         } catch (Problem problem) {
-            if (!problem.code().equals("changed-meanwhile")) {
+            if (!problem.is(RepositoryMessage.CHANGED_MEANWHILE)) {
                 throw problem;
             }
             return forgetNow(policy);

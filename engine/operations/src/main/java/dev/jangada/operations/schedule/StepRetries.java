@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,29 +17,6 @@ import java.util.function.Supplier;
 final class StepRetries {
 
     private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(2), Duration.ofMinutes(1));
-
-    /**
-     * The codes of transient problems: a server is down, a disk is not mounted yet, a clock is not set. Commands that print passphrases and
-     * credentials are among them, because they often ask a server too.
-     */
-    private static final Set<String> TRANSIENT_CODES = Set.of(
-            "connection-refused",
-            "timed-out",
-            "unknown-host",
-            "refused-by-server",
-            "not-listening",
-            "no-answer",
-            "no-leader",
-            "no-member",
-            "broken",
-            "stream-broke",
-            "stream-damaged",
-            "login-without-majority",
-            "credential-plugin-failed",
-            "passphrase-command-failed",
-            "s3-clock",
-            "unreachable",
-            "not-mounted");
 
     private final Consumer<LocalizedMessage> listener;
     private final Backoff.Pauses pauses;
@@ -69,22 +45,12 @@ final class StepRetries {
             try {
                 return work.get();
             } catch (Problem problem) {
-                if (isOver() || !isTransient(problem)) {
+                if (isOver() || !problem.isTransient()) {
                     throw problem;
                 }
                 waitBecauseOf(problem);
             }
         }
-    }
-
-    /** Whether a problem or one of its causes says that something cannot be reached. */
-    static boolean isTransient(Throwable problem) {
-        for (Throwable each = problem; each != null; each = each.getCause()) {
-            if (each instanceof Problem known && TRANSIENT_CODES.contains(known.code())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void waitBecauseOf(Problem problem) {

@@ -7,9 +7,11 @@ import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.RancherInstallation;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.procedure.ProcedureMessage;
 import dev.jangada.hosts.ssh.HostKey;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.hosts.ssh.SshLogin;
+import dev.jangada.hosts.ssh.SshMessage;
 import dev.jangada.hosts.ssh.SshPrompt;
 import dev.jangada.hosts.ssh.SshUser;
 import dev.jangada.operations.access.UserSetup;
@@ -17,6 +19,7 @@ import dev.jangada.operations.setup.SetupDialog.UnknownKey;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
 import java.nio.file.Path;
@@ -54,8 +57,7 @@ final class HostProbe implements SshPrompt {
         }
 
         boolean isLoginRefused() {
-            return failure.filter(
-                            why -> Set.of("not-accepted", "login-needs-answer").contains(why.code()))
+            return failure.filter(why -> why.is(SshMessage.NOT_ACCEPTED, SshMessage.LOGIN_NEEDS_ANSWER))
                     .isPresent();
         }
     }
@@ -131,7 +133,7 @@ final class HostProbe implements SshPrompt {
                     Optional.empty(),
                     facts.rancher().isPresent() ? List.of() : faults);
         } catch (Problem problem) {
-            if (problem.code().equals("other-machine")) {
+            if (problem.is(ProcedureMessage.OTHER_MACHINE, MountMessage.OTHER_MACHINE)) {
                 // Backups would mix the objects of one cluster with the etcd of another.
                 throw problem;
             }

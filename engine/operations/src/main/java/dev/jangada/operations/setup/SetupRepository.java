@@ -19,6 +19,7 @@ import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.RetryPolicy;
 import dev.jangada.repository.backend.RetryingBackend;
 import dev.jangada.repository.backend.Versions;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
                 return opened(opener, shared);
             }
         } catch (Problem problem) {
-            if (!problem.code().equals("wrong-passphrase")) {
+            if (!problem.is(RepositoryMessage.WRONG_PASSPHRASE)) {
                 throw problem;
             }
         }

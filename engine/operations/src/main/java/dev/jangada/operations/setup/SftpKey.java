@@ -1,5 +1,6 @@
 package dev.jangada.operations.setup;
 
+import dev.jangada.hosts.ssh.SshMessage;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class SftpKey {
         try {
             var _ = opener.get().exists();
         } catch (Problem refused) {
-            if (!refused.code().equals("not-accepted")) {
+            if (!refused.is(SshMessage.NOT_ACCEPTED)) {
                 throw refused;
             }
             use.accept(Optional.empty());

@@ -3,7 +3,9 @@ package dev.jangada.operations.source;
 import dev.jangada.backup.etcd.EtcdFileData;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.etcd.storage.EtcdFile;
+import dev.jangada.etcd.storage.EtcdFileMessage;
 import dev.jangada.etcd.storage.OpenOptions;
+import dev.jangada.etcd.storage.bolt.BoltMessage;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.kube.storage.LeaseTimes;
 import dev.jangada.kube.storage.encryption.BootstrapData;
@@ -21,14 +23,6 @@ import java.util.NavigableMap;
 
 /** Opens etcd files as sources of Kubernetes objects. */
 final class EtcdSourceOpener {
-
-    /** The codes of problems whose remedy is an option that only the caller knows. */
-    private static final String HELD = "held";
-
-    private static final String MAY_BE_HELD = "may-be-held";
-
-    /** A file without a checksum can hide a change: worth a warning where it is used, not each time it is looked into. */
-    private static final String NO_CHECKSUM = "no-checksum";
 
     private final ClusterAccess cluster;
 
@@ -52,7 +46,7 @@ final class EtcdSourceOpener {
                 data.requireValidChecksum();
             }
             for (LocalizedMessage remark : file.remarks()) {
-                if (checked || !remark.code().equals(NO_CHECKSUM)) {
+                if (checked || remark.message() != EtcdFileMessage.NO_CHECKSUM) {
                     cluster.user()
                             .notices()
                             .warn(remark.message(), remark.arguments().toArray());
@@ -125,11 +119,12 @@ final class EtcdSourceOpener {
         try {
             return EtcdFile.openDatastore(path, force ? options.withForce() : options, _ -> {});
         } catch (Problem problem) {
-            throw switch (problem.code()) {
-                case HELD -> new Problem(problem, ExitCode.REFUSED, SourceMessage.ETCD_HELD, path);
-                case MAY_BE_HELD -> new Problem(problem, ExitCode.REFUSED, SourceMessage.ETCD_MAY_BE_HELD, path);
-                default -> problem;
-            };
+            if (problem.is(BoltMessage.HELD)) {
+                throw new Problem(problem, ExitCode.REFUSED, SourceMessage.ETCD_HELD, path);
+            }
+            throw problem.is(BoltMessage.MAY_BE_HELD)
+                    ? new Problem(problem, ExitCode.REFUSED, SourceMessage.ETCD_MAY_BE_HELD, path)
+                    : problem;
         }
     }
 }

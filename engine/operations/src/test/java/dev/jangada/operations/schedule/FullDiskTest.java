@@ -3,6 +3,7 @@ package dev.jangada.operations.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.schedule.ScheduledRun.Done;
+import dev.jangada.etcd.client.EtcdClientMessage;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -40,6 +41,27 @@ class FullDiskTest {
                 assertThat(done.numbers()).containsEntry("objects", 1L);
             }
             assertThat(volumes.check(PackSelection.all()).isIntact()).isTrue();
+        }
+    }
+
+    @Test
+    void aFullWorkingDirectoryPrunesNothing(@TempDir Path directory) {
+        try (var stored = new StoredNights(directory, "")) {
+            stored.backUpWith(0, "db");
+            stored.backUpWith(1, "db");
+            Repository volumes = stored.repository().nested().orElseThrow();
+            var _ = volumes.forget(List.of(stored.volume("db@0").id()));
+            long before = volumes.packBytes();
+            var request = new NightlyRun.Request(
+                    Locale.ENGLISH, Optional.empty(), stored.cluster().clock());
+
+            try (var steps = new NightlySteps(stored.cluster(), StoredNights.CLUSTER, request, _ -> {})) {
+                org.assertj.core.api.Assertions.assertThatThrownBy(() -> steps.pruningIfFull(() -> {
+                            throw new Problem(ExitCode.FAILED, EtcdClientMessage.DISK_FULL, "work");
+                        }))
+                        .isInstanceOf(Problem.class);
+            }
+            assertThat(volumes.packBytes()).isEqualTo(before);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.jangada.operations.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.concurrent.Backoff;
@@ -12,6 +12,7 @@ import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.operations.access.AccessMessage;
+import dev.jangada.operations.drill.DrillOperationMessage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -84,7 +85,8 @@ class StepRetriesTest {
                 contexts: [{name: c, context: {cluster: c}}]
                 """);
         var access = new KubeconfigContext(Optional.of(kubeconfig), Optional.empty(), "live");
-        assertThat(StepRetries.isTransient(catchThrowable(() -> LiveCluster.open(access, Duration.ZERO))))
+        assertThat(catchThrowableOfType(Problem.class, () -> LiveCluster.open(access, Duration.ZERO))
+                        .isTransient())
                 .isTrue();
         System.setProperty("aws.accessKeyId", "nobody");
         System.setProperty("aws.secretAccessKey", "nothing");
@@ -92,8 +94,9 @@ class StepRetriesTest {
             var store = RepositoryLocation.parse("s3:http://127.0.0.1:1/b/p");
             var once = RepositoryOptions.defaults()
                     .withRetryPolicy(RetryPolicy.silent(patient(MOMENT).withRetries(0)));
-            assertThat(StepRetries.isTransient(
-                            catchThrowable(() -> Repository.open(store.connect(), new char[] {'a'}, once))))
+            assertThat(catchThrowableOfType(
+                                    Problem.class, () -> Repository.open(store.connect(), new char[] {'a'}, once))
+                            .isTransient())
                     .isTrue();
         } finally {
             System.clearProperty("aws.accessKeyId");
@@ -105,12 +108,22 @@ class StepRetriesTest {
     @Test
     void whatNeedsTheNetworkOrTheTimeIsKnownToo() {
         for (var why : List.of(AccessMessage.PASSPHRASE_COMMAND_FAILED, RepositoryMessage.S3_CLOCK)) {
-            assertThat(StepRetries.isTransient(new Problem(ExitCode.FAILED, why, "x", 1)))
+            assertThat(new Problem(ExitCode.FAILED, why, "x", 1).isTransient())
                     .as(why.name())
                     .isTrue();
         }
-        assertThat(StepRetries.isTransient(new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_MISSING, "x")))
+        assertThat(new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_MISSING, "x").isTransient())
                 .isFalse();
+    }
+
+    /** It has the code of a name that DNS does not know. */
+    @Test
+    void aHostThatTheInventoryLacksIsNotWaitedFor() {
+        assertThatThrownBy(() -> new StepRetries(notes::add, patient(Duration.ofMillis(20))).until(() -> {
+                    throw new Problem(ExitCode.USAGE, DrillOperationMessage.UNKNOWN_HOST, "node9", 1, 1);
+                }))
+                .isInstanceOf(Problem.class);
+        assertThat(notes).isEmpty();
     }
 
     /** A person does not want to wait for an hour, and the night has the time. */

@@ -1,6 +1,7 @@
 package dev.jangada.recovery.survey;
 
 import dev.jangada.etcd.client.Alarm;
+import dev.jangada.etcd.client.EtcdClientMessage;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.etcd.client.StoredKey;
@@ -10,6 +11,7 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.survey.MemberData.Condition;
@@ -42,7 +44,8 @@ public record MemberSurveyor(
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
 
     /** The codes of problems in which etcd has answered, as opposed to a timeout or a broken connection. */
-    private static final Set<String> REFUSALS = Set.of("not-permitted", "login-wanted", "refused-by-server");
+    private static final Set<Message> REFUSALS = Set.of(
+            EtcdClientMessage.NOT_PERMITTED, EtcdClientMessage.LOGIN_WANTED, EtcdClientMessage.REFUSED_BY_SERVER);
 
     /** What a running member says about itself. */
     private record Answer(MemberState state, Set<Alarm.Kind> alarms, Content content, Log log) {}
@@ -128,7 +131,7 @@ public record MemberSurveyor(
         try {
             return StoredKey.localValue(connection.client(), connection.endpoint(), key);
         } catch (Problem problem) {
-            if (!REFUSALS.contains(problem.code())) {
+            if (!REFUSALS.contains(problem.message())) {
                 throw problem;
             }
             // etcd's authentication or the CORRUPT alarm. Data without an identity never passes for that of a known

@@ -2,6 +2,7 @@ package dev.jangada.volumes.mount;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.ApiErrors;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.RestoreStart;
 import dev.jangada.kube.cluster.restore.target.ClusterWriter;
@@ -28,8 +29,6 @@ import java.util.function.Consumer;
  * if the server refuses the request or does not respond. Safe for use by several threads.
  */
 public final class VolumeApi {
-    /** The code of the problem for a read that RBAC denies. */
-    private static final String FORBIDDEN = "forbidden";
 
     private static final String SNAPSHOT_GROUP = "snapshot.storage.k8s.io";
 
@@ -96,7 +95,7 @@ public final class VolumeApi {
                     .map(found -> live.read(found, selection, consumer::accept))
                     .isPresent();
         } catch (Problem refused) {
-            if (!refused.message().code().equals(FORBIDDEN)) {
+            if (!ApiErrors.isForbidden(refused)) {
                 throw refused;
             }
             return false;

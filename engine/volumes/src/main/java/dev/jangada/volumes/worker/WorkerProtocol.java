@@ -17,6 +17,7 @@ import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Nature;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
@@ -24,6 +25,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.Tree;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.volumes.mover.CaptureTask;
 import dev.jangada.volumes.mover.RestoreTask;
 import dev.jangada.volumes.mover.VolumeLocation;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,15 +137,40 @@ public final class WorkerProtocol {
                         new Remark(
                                 safe.apply(reason.code()),
                                 safe.apply(reason.english()),
-                                safe.apply(reason.portuguese())));
+                                safe.apply(reason.portuguese()),
+                                nature()));
+            }
+
+            /** Only the code is sent. A capture writes to no other disk than that of the repository. */
+            private Nature nature() {
+                return Stream.of(RepositoryMessage.values())
+                        .filter(known -> known.code().equals(reason.code()))
+                        .map(RepositoryMessage::nature)
+                        .findFirst()
+                        .orElse(Nature.LASTING);
             }
         }
     }
+
+    /** A {@link Remark} as workers of all releases send it. */
+    record SentRemark(String code, String english, String portuguese) {}
 
     /** Maps only the components of records, and not their other methods. */
     private static final JsonMapper MAPPER = JsonMapper.builder(Json.factory().copy())
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .addModule(new SimpleModule()
+                    .addSerializer(
+                            Remark.class,
+                            new StdDelegatingSerializer(converter(
+                                    Remark.class,
+                                    SentRemark.class,
+                                    remark -> new SentRemark(remark.code(), remark.english(), remark.portuguese()))))
+                    .addDeserializer(
+                            Remark.class,
+                            new StdDelegatingDeserializer<>(converter(
+                                    SentRemark.class,
+                                    Remark.class,
+                                    sent -> new Remark(sent.code(), sent.english(), sent.portuguese()))))
                     .addSerializer(
                             Node.class,
                             new StdDelegatingSerializer(

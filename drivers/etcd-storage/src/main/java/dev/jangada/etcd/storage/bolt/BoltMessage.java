@@ -2,7 +2,8 @@ package dev.jangada.etcd.storage.bolt;
 
 import dev.jangada.problem.Message;
 
-enum BoltMessage implements Message {
+/** The messages about etcd's database file. */
+public enum BoltMessage implements Message {
     MISSING,
     NOT_A_FILE,
     EMPTY,

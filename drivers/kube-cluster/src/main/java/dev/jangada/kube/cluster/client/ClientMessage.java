@@ -1,6 +1,8 @@
 package dev.jangada.kube.cluster.client;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
+import java.util.Set;
 
 /** User messages about kubeconfigs and connections to API servers. */
 public enum ClientMessage implements Message {
@@ -40,5 +42,20 @@ public enum ClientMessage implements Message {
     REFUSED_BY_SERVER,
     WRITE_REFUSED,
     WAITING,
-    NOT_AN_API_SERVER,
+    NOT_AN_API_SERVER;
+
+    /** A credential plugin often asks a server too. */
+    @Override
+    public Nature nature() {
+        return Set.of(
+                                CONNECTION_REFUSED,
+                                TIMED_OUT,
+                                UNKNOWN_HOST,
+                                REFUSED_BY_SERVER,
+                                UNREACHABLE,
+                                CREDENTIAL_PLUGIN_FAILED)
+                        .contains(this)
+                ? Nature.TRANSIENT
+                : Nature.LASTING;
+    }
 }

@@ -40,8 +40,6 @@ final class S3Failure {
     private static final Set<String> FULL = Set.of("QuotaExceeded", "XMinioStorageFull", "InsufficientStorage");
 
     private static final Set<Integer> PROXY_STATUSES = Set.of(403, 502, 503, 504);
-    private static final String DENIED = "s3-denied";
-    private static final String REFUSED = "s3-refused";
 
     /**
      * Amazon names the missing permission. For an object that does not exist this is the permission to list. Source:
@@ -160,12 +158,12 @@ final class S3Failure {
 
     /** Whether the server does not support a request, as opposed to rejecting it for a reason. */
     static boolean isNotUnderstood(RuntimeException failure) {
-        return failure instanceof Problem problem && problem.code().equals(REFUSED);
+        return failure instanceof Problem problem && problem.is(RepositoryMessage.S3_REFUSED);
     }
 
     /** Whether a permission is missing. */
     static boolean isDenial(Problem problem) {
-        return problem.code().equals(DENIED);
+        return problem.is(RepositoryMessage.S3_DENIED);
     }
 
     /**
