@@ -23,7 +23,7 @@ import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.parts.BackupCreator;
-import dev.jangada.backup.schedule.ScheduledRun;
+import dev.jangada.backup.schedule.StepRunner;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.hosts.procedure.ProcedureRunner;
@@ -172,7 +172,7 @@ class ArrowsTest {
                 arguments(BackupForgetter.class, ANY_MEMBER),
                 arguments(VolumeForgetter.class, ANY_MEMBER),
                 arguments(ChangeLogCopy.class, ANY_MEMBER),
-                arguments(ScheduledRun.class, ANY_MEMBER),
+                arguments(StepRunner.class, ANY_MEMBER),
                 arguments(ClusterStatus.class, "of"),
                 arguments(Applier.class, ANY_MEMBER),
                 arguments(SshConnector.class, ANY_MEMBER),

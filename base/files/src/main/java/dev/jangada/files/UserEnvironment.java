@@ -2,6 +2,7 @@ package dev.jangada.files;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Environment variables as the user set them.
@@ -13,6 +14,14 @@ import java.util.Map;
 public final class UserEnvironment {
 
     private static final String GIVEN = "JANGADA_LC_ALL";
+
+    /** The credentials that only a repository or etcd needs. */
+    private static final Pattern OF_BACKUPS =
+            Pattern.compile("(RCLONE|RESTIC_REST|B2)_.*|(JANGADA|RESTIC|ETCDCTL)_PASSWORD|ETCDCTL_USER");
+
+    /** Where S3 clients, rclone and restic find the credentials of a cloud. {@code OS_} and {@code ST_} are those of OpenStack Swift. */
+    private static final Pattern OF_CLOUDS =
+            Pattern.compile("(AWS|AZURE|OS|OCI)_.*|ST_(AUTH|USER|KEY)|GOOGLE_(APPLICATION_CREDENTIALS|ACCESS_TOKEN)");
 
     private UserEnvironment() {}
 
@@ -32,6 +41,17 @@ public final class UserEnvironment {
     public static void prepareForChild(Map<String, String> variables) {
         restoreLocale(variables);
         variables.remove("JANGADA_PASSWORD");
+    }
+
+    /** Removes all credentials of repositories, their storage and etcd, for a program that has no use for a cloud account. */
+    public static void removeSecrets(Map<String, String> variables) {
+        removeBackupSecrets(variables);
+        variables.keySet().removeIf(OF_CLOUDS.asMatchPredicate());
+    }
+
+    /** As {@link #removeSecrets}, but keeps the variables of cloud accounts, which a program may need to reach or install a cluster. */
+    public static void removeBackupSecrets(Map<String, String> variables) {
+        variables.keySet().removeIf(OF_BACKUPS.asMatchPredicate());
     }
 
     private static void restoreLocale(Map<String, String> variables) {

@@ -166,7 +166,8 @@ final class SettingValues {
         return new CopySettings(
                 item.text(Setting.COPIES_NAME).orElseThrow(),
                 own.repository(),
-                own.retention().or(retention()));
+                own.retention().or(retention()),
+                item.cadence(Setting.COPIES_VERIFY));
     }
 
     private SelectionSettings selection() {

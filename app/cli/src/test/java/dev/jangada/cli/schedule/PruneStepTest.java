@@ -3,11 +3,11 @@ package dev.jangada.cli.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.schedule.RunStatus;
-import dev.jangada.backup.schedule.ScheduledRun;
-import dev.jangada.backup.schedule.ScheduledRun.Done;
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepRunner;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.cli.terminal.Input;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.problem.ExitCode;
@@ -29,7 +29,7 @@ class PruneStepTest {
     }
 
     private static RunStatus run(Done done) {
-        return new ScheduledRun("c", "t", Optional.empty(), Locale.ENGLISH, Clock.systemUTC(), Duration.ofHours(1))
+        return new StepRunner("c", "t", Optional.empty(), Locale.ENGLISH, Clock.systemUTC(), Duration.ofHours(1))
                 .run(List.of(new Work(Step.PRUNE, Due.ALWAYS, () -> done)), Optional::empty);
     }
 

@@ -134,6 +134,7 @@ public enum Setting implements Message {
     COPIES_CA_FILE("copies.caFile", REPOSITORY_CA_FILE),
     COPIES_PROTECT_FOR("copies.protectFor", REPOSITORY_PROTECT_FOR),
     COPIES_CACHE("copies.cache", REPOSITORY_CACHE),
+    COPIES_VERIFY("copies.verify", ValueType.CADENCE, "never", "1d"),
     COPIES_RETENTION("copies.retention", ValueType.SECTION),
     COPIES_KEEP_LAST("copies.retention.keepLast", RETENTION_KEEP_LAST),
     COPIES_KEEP_HOURLY("copies.retention.keepHourly", RETENTION_KEEP_HOURLY),

@@ -1,7 +1,6 @@
 package dev.jangada.backup.etcd;
 
 import dev.jangada.backup.messages.BackupMessage;
-import dev.jangada.backup.schedule.FailureCommand;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
@@ -56,7 +55,7 @@ public record SnapshotProgram(List<String> words, Duration timeout) implements S
                                 ? ProcessBuilder.Redirect.DISCARD
                                 : ProcessBuilder.Redirect.to(file.toFile()))
                 .redirectError(errors.toFile());
-        FailureCommand.removeSecrets(builder.environment());
+        UserEnvironment.removeSecrets(builder.environment());
         UserEnvironment.prepareForChild(builder.environment());
         int exit = run(builder);
         if (exit != 0) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Runs the user's program after a scheduled run has failed.
@@ -23,10 +22,6 @@ public record FailureCommand(List<String> words, Duration timeout) {
 
     /** The default time limit. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
-
-    /** Variables with credentials of the repository, its store or etcd, which the program does not inherit. */
-    private static final Pattern SECRET =
-            Pattern.compile("(?:AWS|RCLONE|RESTIC_REST)_.*|(?:JANGADA|RESTIC|ETCDCTL)_PASSWORD|ETCDCTL_USER");
 
     private static final Duration LAST_BREATH = Duration.ofSeconds(5);
 
@@ -69,7 +64,7 @@ public record FailureCommand(List<String> words, Duration timeout) {
         var builder = new ProcessBuilder(words)
                 .inheritIO()
                 .redirectInput(Path.of("/dev/null").toFile());
-        removeSecrets(builder.environment());
+        UserEnvironment.removeSecrets(builder.environment());
         UserEnvironment.prepareForChild(builder.environment());
         builder.environment().putAll(told);
         Process process;
@@ -101,11 +96,6 @@ public record FailureCommand(List<String> words, Duration timeout) {
                         ScheduleMessage.FAILURE_COMMAND_FAILED,
                         words.getFirst(),
                         process.exitValue()));
-    }
-
-    /** Removes the credentials of the repository, its store and etcd from the environment of a user's program. */
-    public static void removeSecrets(Map<String, String> environment) {
-        environment.keySet().removeIf(name -> SECRET.matcher(name).matches());
     }
 
     private static void end(Process process) throws InterruptedException {

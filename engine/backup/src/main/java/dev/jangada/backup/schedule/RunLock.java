@@ -10,8 +10,11 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,16 +27,16 @@ public final class RunLock implements AutoCloseable {
     private static final String HELD = " running";
 
     private final FileChannel channel;
-    private final boolean wasAbandoned;
+    private final Optional<Instant> abandonedSince;
 
-    private RunLock(FileChannel channel, boolean wasAbandoned) {
+    private RunLock(FileChannel channel, Optional<Instant> abandonedSince) {
         this.channel = channel;
-        this.wasAbandoned = wasAbandoned;
+        this.abandonedSince = abandonedSince;
     }
 
-    /** Whether the previous holder ended without releasing the lock, as when it was killed or the machine lost power. */
-    public boolean wasAbandoned() {
-        return wasAbandoned;
+    /** When the previous holder took the lock, if it ended without releasing it, as when it was killed or the machine lost power. */
+    public Optional<Instant> abandonedSince() {
+        return abandonedSince;
     }
 
     /**
@@ -52,11 +55,13 @@ public final class RunLock implements AutoCloseable {
                 channel.close();
                 throw new Problem(ExitCode.REFUSED, ScheduleMessage.RUNS_ALREADY, holder, file);
             }
-            boolean wasAbandoned = content(channel).endsWith(HELD);
+            Optional<Instant> abandonedSince = content(channel).endsWith(HELD)
+                    ? Optional.of(Files.getLastModifiedTime(file).toInstant())
+                    : Optional.empty();
             channel.truncate(0);
             channel.write(
                     ByteBuffer.wrap((ProcessHandle.current().pid() + HELD).getBytes(StandardCharsets.US_ASCII)), 0);
-            return new RunLock(channel, wasAbandoned);
+            return new RunLock(channel, abandonedSince);
         } catch (IOException e) {
             close(channel, e);
             throw new Problem(e, ExitCode.FAILED, ScheduleMessage.CANNOT_WRITE, file, FileFailure.reason(e));

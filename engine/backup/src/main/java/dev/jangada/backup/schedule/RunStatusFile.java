@@ -57,6 +57,11 @@ public record RunStatusFile(Path path) {
         return new RunStatusFile(folder(state).resolve(UnitFiles.name(cluster) + "@copy-" + copy + ".json"));
     }
 
+    /** The lock of the part that has this status file. */
+    public Path lock() {
+        return path.resolveSibling(String.valueOf(path.getFileName()).replaceFirst("\\.json$", ".lock"));
+    }
+
     /** The directory for the files of scheduled runs, below Jangada's state directory. */
     public static Path folder(Path state) {
         return state.resolve("schedule");

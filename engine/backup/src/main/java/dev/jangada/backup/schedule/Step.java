@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum Step {
     /** A backup is made. */
     CREATE,
-    /** The new backup is read whole and compared. */
+    /** The new backup is read whole and compared, and so is a share of the older data. */
     VERIFY,
     /** The policy decides which backups go. */
     FORGET,
@@ -17,11 +17,11 @@ public enum Step {
     PROTECT,
     /** A control plane is started from a backup. It follows the run, and has its own status file. */
     DRILL,
-    /** A copy gets what it lacks. Each copy has its own status file, with its own forget and prune. */
+    /** A copy gets what it lacks. Each copy has its own status file, with its own verify, forget and prune. */
     COPY;
 
     /** Whether the step deletes data. It needs an exclusive lock then, and can wait until the next run. */
-    boolean removes() {
+    public boolean removes() {
         return this == FORGET || this == PRUNE;
     }
 

@@ -5,6 +5,7 @@ import static dev.jangada.backup.schedule.Statuses.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.schedule.StepResult.Outcome;
+import dev.jangada.files.UserEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,8 +59,22 @@ class FailureCommandTest {
                 "SMTP_HOST", "mail"));
         environment.putAll(
                 Map.of("RESTIC_REST_USERNAME", "g", "RESTIC_REST_PASSWORD", "h", "RCLONE_CONFIG_CLOUD_KEY", "i"));
-        FailureCommand.removeSecrets(environment);
-        assertThat(environment).containsOnlyKeys("PATH", "JANGADA_PASSWORD_FILE", "SMTP_HOST");
+        environment.putAll(Map.of(
+                "AZURE_STORAGE_KEY",
+                "j",
+                "OS_PASSWORD",
+                "k",
+                "B2_ACCOUNT_KEY",
+                "l",
+                "ST_KEY",
+                "m",
+                "GOOGLE_APPLICATION_CREDENTIALS",
+                "n",
+                "GOOGLE_ACCESS_TOKEN",
+                "o"));
+        environment.put("GOOGLE_CHAT_WEBHOOK", "for the program");
+        UserEnvironment.removeSecrets(environment);
+        assertThat(environment).containsOnlyKeys("PATH", "JANGADA_PASSWORD_FILE", "SMTP_HOST", "GOOGLE_CHAT_WEBHOOK");
     }
 
     @Test

@@ -62,15 +62,15 @@ class RunLockTest {
         Path file = directory.resolve("run.lock");
         String whileHeld;
         try (RunLock first = RunLock.take(file)) {
-            assertThat(first.wasAbandoned()).isFalse();
+            assertThat(first.abandonedSince()).isEmpty();
             whileHeld = Files.readString(file);
         }
         try (RunLock afterRelease = RunLock.take(file)) {
-            assertThat(afterRelease.wasAbandoned()).isFalse();
+            assertThat(afterRelease.abandonedSince()).isEmpty();
         }
         Files.writeString(file, whileHeld);
         try (RunLock afterKill = RunLock.take(file)) {
-            assertThat(afterKill.wasAbandoned()).isTrue();
+            assertThat(afterKill.abandonedSince()).isPresent();
         }
     }
 }

@@ -25,6 +25,7 @@ final class AnsibleEnvironment {
     static void prepare(ProcessBuilder process, Path python, Optional<Path> kubespray) {
         Map<String, String> variables = process.environment();
         UserEnvironment.prepareForChild(variables);
+        UserEnvironment.removeBackupSecrets(variables);
         // The user's settings for other playbooks would change Kubespray's, and playbooks must not get the S3
         // credentials.
         variables

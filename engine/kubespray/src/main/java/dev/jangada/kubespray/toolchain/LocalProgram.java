@@ -54,6 +54,7 @@ public final class LocalProgram {
     static Result run(String... words) {
         var builder = new ProcessBuilder(words);
         UserEnvironment.prepareForChild(builder.environment());
+        UserEnvironment.removeBackupSecrets(builder.environment());
         // They would lead Git to another repository, and Python to other packages.
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_DIR") || name.startsWith("GIT_WORK"));
         builder.environment().keySet().removeAll(List.of("PYTHONPATH", "PYTHONHOME", "VIRTUAL_ENV"));

@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Backs up the data in a cluster's PVCs, after a backup of etcd and the objects is stored. */
 public final class BackupVolumes {
@@ -112,8 +113,26 @@ public final class BackupVolumes {
         return run(repository, backup, Optional.empty(), listener);
     }
 
+    /**
+     * As {@link #run(Repository, Backup, VolumeListener)}, for a caller that tries again.
+     *
+     * @param isRepeated the failures that are thrown instead, so that not every attempt stores a record
+     */
+    public VolumeRun run(Repository repository, Backup backup, VolumeListener listener, Predicate<Problem> isRepeated) {
+        return run(repository, backup, Optional.empty(), listener, isRepeated);
+    }
+
     /** @param ssh a connector that has asked its questions already */
     VolumeRun run(Repository repository, Backup backup, Optional<SshConnector> ssh, VolumeListener listener) {
+        return run(repository, backup, ssh, listener, _ -> false);
+    }
+
+    private VolumeRun run(
+            Repository repository,
+            Backup backup,
+            Optional<SshConnector> ssh,
+            VolumeListener listener,
+            Predicate<Problem> isRepeated) {
         Instant started = cluster.clock().instant();
         Origin origin = Origin.of(backup, cluster.tool());
         boolean isLimited = backup.holds() == Backup.Holds.PART;
@@ -129,6 +148,9 @@ public final class BackupVolumes {
                         return VolumeBackupRun.run(api, nodes, store, request, listener);
                     }));
         } catch (Problem problem) {
+            if (isRepeated.test(problem)) {
+                throw problem;
+            }
             run = new VolumeRun(
                     origin,
                     started,

@@ -23,6 +23,7 @@ import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.store.AsOf;
@@ -175,6 +176,28 @@ public final class RunDrill implements AutoCloseable {
         Optional<EvidenceEntry> evidence = options.storeEvidence() ? store(record, backup, begun) : Optional.empty();
         return new Result(
                 record, evidence, report.flagChanges(), options.upgrade().map(target -> rehearse(target, listener)));
+    }
+
+    /**
+     * Stores the audit record of a drill that has ended without one, as a drill of the latest backup that could not run.
+     *
+     * @throws Problem if there is no backup, or the record cannot be stored
+     */
+    public static void storeNotRun(Cluster cluster, Repository repository, Instant begun, LocalizedMessage why) {
+        Backup backup = new Backups(repository).find(Backups.LATEST, cluster.name(), cluster.notices()::warn);
+        var record = new DrillRecord(
+                backup.sourceName(),
+                backup.time(),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.of(Remark.of(why)),
+                List.of(),
+                List.of(),
+                Map.of());
+        new EvidenceStore(repository)
+                .add(DrillRecords.evidence(record, backup, begun, cluster.tool()), record)
+                .lockLeftBehind()
+                .ifPresent(cluster.notices()::warn);
     }
 
     /** A typing error must not be recorded. A host from the settings is, because scheduled drills depend on it. */

@@ -1,6 +1,5 @@
 package dev.jangada.operations.drill;
 
-import dev.jangada.backup.schedule.FailureCommand;
 import dev.jangada.drill.report.Check;
 import dev.jangada.drill.report.CheckResult;
 import dev.jangada.files.UserEnvironment;
@@ -72,7 +71,7 @@ record UserCheck(List<String> words) {
     private Process start(Map<String, String> variables) {
         var builder = new ProcessBuilder(words).redirectErrorStream(true).redirectInput(new File("/dev/null"));
         Map<String, String> environment = builder.environment();
-        FailureCommand.removeSecrets(environment);
+        UserEnvironment.removeSecrets(environment);
         UserEnvironment.prepareForChild(environment);
         // These would lead kubectl or Helm to the real cluster.
         environment.keySet().removeIf(name -> name.startsWith("KUBERNETES_") || name.startsWith("HELM_KUBE"));

@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -133,20 +132,16 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
         if (cluster.settings().schedule().copyOnly()) {
             return runRest(new Rest(Optional.empty(), false, true), listener);
         }
-        try (NightlyRun backup = NightlyRun.plan(cluster, request());
-                var report = new RunReport(cluster, locale)) {
-            Optional<String> volumesOf = backup.run(report, listener::onNote);
-            // The next run may start while the volumes are copied.
-            backup.close();
-            RunStatus status = Objects.requireNonNull(report.result().parts().get(Part.BACKUP));
+        try (var report = new RunReport(cluster, locale)) {
+            var backup = new BackupSteps(cluster, systemd, listener::onNote);
+            RunStatus status = runner(report, listener).run(backup);
             // After a failure, the cluster or the repository needs attention first.
             boolean mayDrill = (status.exitCode() == ExitCode.DONE || status.exitCode() == ExitCode.INCOMPLETE)
                     && cluster.settings().drill().interval().isPresent();
-            Optional<Instant> nextDrill =
-                    mayDrill ? new NightlyDrill(cluster, request()).notDueUntil() : Optional.empty();
+            Optional<Instant> nextDrill = mayDrill ? DrillSteps.notDueUntil(cluster) : Optional.empty();
             listener.onEnded(Part.BACKUP, status, nextDrill);
             var rest = new Rest(
-                    volumesOf,
+                    backup.volumesOf(),
                     mayDrill && nextDrill.isEmpty(),
                     !cluster.repository().copies().isEmpty());
             if (!rest.hasDrill() && cluster.settings().drill().enabled()) {
@@ -177,7 +172,7 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
             try {
                 Files.deleteIfExists(file.path());
             } catch (IOException e) {
-                cluster.notices().warn(NightlyMessage.STATUS_FILE_STAYS, file.path(), FileFailure.reason(e));
+                cluster.notices().warn(PartMessage.STATUS_FILE_STAYS, file.path(), FileFailure.reason(e));
             }
         }
         try (Notifier notifier = Notifier.start(cluster, name, locale, cluster.clock())) {
@@ -202,28 +197,26 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
 
     /** The drill reads a sample of the volume data, and the copies get the results of both. */
     private Result finish(Rest rest, RunReport report, Listener listener) {
+        PartRunner runner = runner(report, listener);
         rest.volumesOf()
-                .ifPresent(
-                        backup -> tell(listener, Part.VOLUMES, NightlyVolumes.run(cluster, request(), backup, report)));
+                .ifPresent(backup -> tell(listener, Part.VOLUMES, runner.runIfFree(new VolumeSteps(cluster, backup))));
         if (rest.hasDrill()) {
-            tell(listener, Part.DRILL, new NightlyDrill(cluster, request()).run(report, listener::onCheckOutput));
+            tell(listener, Part.DRILL, runner.runIfFree(new DrillSteps(cluster, listener::onCheckOutput)));
         }
         if (rest.hasCopies()) {
-            updateCopies(report, listener);
+            updateCopies(runner, listener);
         }
         return report.finish();
     }
 
-    private void updateCopies(RunReport report, Listener listener) {
+    private void updateCopies(PartRunner runner, Listener listener) {
         // Fails if the settings have no copies of this repository.
         var _ = CopyTarget.all(cluster);
         try (var first = new SharedRepository(cluster)) {
             for (CopySettings copy : cluster.repository().copies()) {
-                try (var part = new NightlyCopy(cluster, copy, request(), first::get, listener::onNote)) {
-                    listener.onCopy(copy.name(), part.run(report));
-                }
+                listener.onCopy(copy.name(), runner.runIfFree(new CopySteps(cluster, copy, locale, first::get)));
             }
-            report.check(Part.COPIES, first::get);
+            runner.report().check(Part.COPIES, first::get);
         }
     }
 
@@ -232,7 +225,7 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
                 ended -> listener.onEnded(part, ended, Optional.empty()), () -> listener.onStillRunning(part));
     }
 
-    private NightlyRun.Request request() {
-        return new NightlyRun.Request(locale, systemd, cluster.clock());
+    private PartRunner runner(RunReport report, Listener listener) {
+        return new PartRunner(cluster, locale, systemd, report, listener::onNote);
     }
 }

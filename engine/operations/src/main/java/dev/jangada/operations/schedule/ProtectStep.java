@@ -1,18 +1,16 @@
 package dev.jangada.operations.schedule;
 
-import dev.jangada.backup.schedule.ScheduledRun.Done;
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.maintenance.ProtectRepository;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.Repository;
 import dev.jangada.repository.versions.Renewal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The last step of each part of a scheduled run that writes to a repository with {@code protectFor}. */
@@ -20,12 +18,9 @@ final class ProtectStep {
 
     private ProtectStep() {}
 
-    /**
-     * Adds the step to the others, if the repository of a cluster has the setting.
-     *
-     * @param repository provides that repository
-     */
-    static List<Work> after(List<Work> others, Cluster cluster, Supplier<Repository> repository) {
+    /** Adds the step to the others, if the repository has the setting. */
+    static List<Work> after(List<Work> others, SharedRepository repository) {
+        Cluster cluster = repository.cluster();
         return cluster.repository().locksFiles()
                 ? Stream.concat(
                                 others.stream(),
@@ -35,7 +30,7 @@ final class ProtectStep {
     }
 
     /** A failure makes the run partial, because its backup is stored. */
-    private static Done run(Cluster cluster, Supplier<Repository> repository) {
+    private static Done run(Cluster cluster, SharedRepository repository) {
         try {
             var protect = new ProtectRepository(repository.get());
             Optional<Problem> consequence = protect.firstConsequence();

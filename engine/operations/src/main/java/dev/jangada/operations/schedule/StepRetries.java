@@ -20,6 +20,7 @@ final class StepRetries {
 
     private final Consumer<LocalizedMessage> listener;
     private final Backoff.Pauses pauses;
+    private volatile boolean hasEffects;
 
     StepRetries(Consumer<LocalizedMessage> listener, Duration limit) {
         this(listener, BACKOFF.withLimit(limit));
@@ -35,17 +36,28 @@ final class StepRetries {
         return pauses.isOver();
     }
 
+    /** Says that the current work has begun something that must not be done again and again, such as the hooks of an application. */
+    void noMore() {
+        hasEffects = true;
+    }
+
+    /** Whether the current work is repeated if it throws this problem. */
+    boolean repeats(Problem problem) {
+        return problem.isTransient() && !hasEffects && !isOver();
+    }
+
     /**
      * Repeats some work until it succeeds, fails for another reason, or the time limit is over. Every wait is reported.
      *
      * @throws Problem the last one
      */
     <T> T until(Supplier<T> work) {
+        hasEffects = false;
         while (true) {
             try {
                 return work.get();
             } catch (Problem problem) {
-                if (isOver() || !problem.isTransient()) {
+                if (!repeats(problem)) {
                     throw problem;
                 }
                 waitBecauseOf(problem);
@@ -57,7 +69,7 @@ final class StepRetries {
         Duration left = pauses.left();
         Duration wait = pauses.next();
         listener.accept(LocalizedMessage.of(
-                NightlyMessage.TRYING_AGAIN,
+                PartMessage.TRYING_AGAIN,
                 problem,
                 wait.toSeconds(),
                 DateTimeFormatter.ofPattern("HH:mm:ss")

@@ -1,46 +1,27 @@
 package dev.jangada.operations.schedule;
 
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.operations.Cluster;
+import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.Repository;
-import dev.jangada.repository.RepositoryLocation;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.function.Supplier;
 
-/**
- * Skips a step that deletes if the first repository is on an append-only REST server, where it is the server's job. On other storage, a
- * missing permission may be a mistake, and fails the step.
- */
+/** Skips a step that deletes if the repository is {@link SharedRepository#isAppendOnly append-only}. */
 final class UnlessAppendOnly implements Due {
 
     private final Due otherwise;
-    private final Cluster cluster;
-    private final Supplier<Repository> repository;
+    private final SharedRepository repository;
     private boolean isSkipped;
 
-    UnlessAppendOnly(Due otherwise, Cluster cluster, Supplier<Repository> repository) {
+    UnlessAppendOnly(Due otherwise, SharedRepository repository) {
         this.otherwise = otherwise;
-        this.cluster = cluster;
         this.repository = repository;
-    }
-
-    static boolean isAppendOnly(Cluster cluster, Supplier<Repository> repository) {
-        try {
-            return cluster.repository().location() instanceof RepositoryLocation.Rest
-                    && repository.get().isAppendOnly();
-        } catch (Problem | CancellationException reportedByTheStep) {
-            return false;
-        }
     }
 
     @Override
     public boolean isDue(Optional<Instant> last, Instant now) {
         boolean isDue = otherwise.isDue(last, now);
-        isSkipped = isDue && isAppendOnly(cluster, repository);
+        isSkipped = isDue && repository.isAppendOnly();
         return isDue && !isSkipped;
     }
 
@@ -51,6 +32,8 @@ final class UnlessAppendOnly implements Due {
 
     @Override
     public Problem whyNot() {
-        return isSkipped ? new Problem(ExitCode.DONE, NightlyMessage.LEFT_TO_SERVER) : otherwise.whyNot();
+        return isSkipped
+                ? new Problem(ExitCode.DONE, repository.isCopy() ? PartMessage.APPEND_ONLY : PartMessage.LEFT_TO_SERVER)
+                : otherwise.whyNot();
     }
 }

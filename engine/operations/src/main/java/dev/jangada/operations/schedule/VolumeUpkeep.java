@@ -1,31 +1,29 @@
 package dev.jangada.operations.schedule;
 
 import dev.jangada.backup.retention.RetentionPolicy;
-import dev.jangada.backup.schedule.ScheduledRun.Done;
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
-import dev.jangada.repository.Repository;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.settings.ScheduleSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The steps that follow scheduled volume backups: verify a sample, forget, prune.
  *
  * @param name the name that the cluster's backups have
- * @param repository provides the open repository with the backups of etcd and the objects
+ * @param repository the one with the backups of etcd and the objects
  */
-record VolumeUpkeep(Cluster cluster, String name, Supplier<Repository> repository) {
+record VolumeUpkeep(Cluster cluster, String name, SharedRepository repository) {
 
     List<Work> works() {
         ScheduleSettings schedule = cluster.settings().schedule();
@@ -34,10 +32,9 @@ record VolumeUpkeep(Cluster cluster, String name, Supplier<Repository> repositor
                 new Work(Step.VERIFY, schedule.verify()::isDue, this::verify),
                 new Work(
                         Step.FORGET,
-                        new UnlessAppendOnly(
-                                policy.isEmpty() ? Due.NEVER : schedule.forget()::isDue, cluster, repository),
+                        new UnlessAppendOnly(policy.isEmpty() ? Due.NEVER : schedule.forget()::isDue, repository),
                         () -> forget(policy)),
-                new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, cluster, repository), this::prune));
+                new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, repository), this::prune));
     }
 
     private Done verify() {
@@ -64,7 +61,7 @@ record VolumeUpkeep(Cluster cluster, String name, Supplier<Repository> repositor
     private Done prune() {
         return new PruneRepository(cluster, repository.get())
                 .volumes(PruneOptions.DEFAULT, PruneRepository.Listener.ALL)
-                .map(NightlySteps::pruned)
+                .map(BackupSteps::pruned)
                 .orElseGet(() -> Done.complete(Map.of()));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The nightly run of a {@link dev.jangada.operations.Cluster}: create, verify, forget and prune, with retries, a status file and metrics.
+ * The scheduled run of a {@link dev.jangada.operations.Cluster}: backup, volumes, drill and copies, with retries, status files and metrics.
  * Begin with {@link dev.jangada.operations.schedule.Nightly}. Must not use a terminal.
  */
 @NullMarked

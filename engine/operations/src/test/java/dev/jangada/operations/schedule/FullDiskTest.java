@@ -1,8 +1,12 @@
 package dev.jangada.operations.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.backup.schedule.ScheduledRun.Done;
+import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.etcd.client.EtcdClientMessage;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.problem.ExitCode;
@@ -14,11 +18,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FullDiskTest {
+    private static Done create(SharedRepository repository, Supplier<Done> work) {
+        return new FullDisk(repository, Locale.ENGLISH).run(new Work(Step.CREATE, Due.ALWAYS, work));
+    }
+
     @Test
     void aFullDiskFreesForgottenVolumeDataToo(@TempDir Path directory) {
         try (var stored = new StoredNights(directory, "")) {
@@ -27,11 +35,9 @@ class FullDiskTest {
             Repository volumes = stored.repository().nested().orElseThrow();
             var _ = volumes.forget(List.of(stored.volume("db@0").id()));
             long full = volumes.packBytes();
-            var request = new NightlyRun.Request(
-                    Locale.ENGLISH, Optional.empty(), stored.cluster().clock());
 
-            try (var steps = new NightlySteps(stored.cluster(), StoredNights.CLUSTER, request, _ -> {})) {
-                Done done = steps.pruningIfFull(() -> {
+            try (var repository = new SharedRepository(stored.cluster())) {
+                Done done = create(repository, () -> {
                     if (volumes.packBytes() >= full) {
                         throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, "repository");
                     }
@@ -52,11 +58,9 @@ class FullDiskTest {
             Repository volumes = stored.repository().nested().orElseThrow();
             var _ = volumes.forget(List.of(stored.volume("db@0").id()));
             long before = volumes.packBytes();
-            var request = new NightlyRun.Request(
-                    Locale.ENGLISH, Optional.empty(), stored.cluster().clock());
 
-            try (var steps = new NightlySteps(stored.cluster(), StoredNights.CLUSTER, request, _ -> {})) {
-                org.assertj.core.api.Assertions.assertThatThrownBy(() -> steps.pruningIfFull(() -> {
+            try (var repository = new SharedRepository(stored.cluster())) {
+                assertThatThrownBy(() -> create(repository, () -> {
                             throw new Problem(ExitCode.FAILED, EtcdClientMessage.DISK_FULL, "work");
                         }))
                         .isInstanceOf(Problem.class);

@@ -10,10 +10,10 @@ import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.changes.FoldResult;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.schedule.RunStatus;
-import dev.jangada.backup.schedule.ScheduledRun;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
+import dev.jangada.backup.schedule.StepRunner;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.lab.FakeRestServer;
 import dev.jangada.lab.Standalone;
@@ -63,15 +63,15 @@ class RestServersTest {
             stored.backUpWith(0, "db");
             stored.backUpWith(1, "db");
             Cluster cluster = stored.cluster();
-            var request = new NightlyRun.Request(Locale.ENGLISH, Optional.empty(), cluster.clock());
 
-            try (var steps = new NightlySteps(cluster, StoredNights.CLUSTER, request, _ -> {})) {
+            var steps = new BackupSteps(cluster, Optional.empty(), _ -> {});
+            try (SharedRepository repository = steps.repository()) {
                 List<Work> removals = Stream.concat(
-                                steps.works().stream(),
-                                new VolumeUpkeep(cluster, StoredNights.CLUSTER, stored::repository).works().stream())
+                                steps.works(new StepRetries(_ -> {}, Duration.ZERO)).stream(),
+                                new VolumeUpkeep(cluster, StoredNights.CLUSTER, repository).works().stream())
                         .filter(work -> work.step() == Step.FORGET || work.step() == Step.PRUNE)
                         .toList();
-                RunStatus status = new ScheduledRun(
+                RunStatus status = new StepRunner(
                                 StoredNights.CLUSTER,
                                 "test",
                                 Optional.empty(),
@@ -88,6 +88,38 @@ class RestServersTest {
                         .containsOnly(tuple(StepResult.Outcome.SKIPPED, "left-to-server"));
             }
             assertThat(stored.volumes()).containsExactly("db@0", "db@1");
+        }
+    }
+
+    @Test
+    void anAppendOnlyCopyIsReadWithoutAnAlarm() throws IOException {
+        try (StorageServer server = StorageServer.rest(folder.resolve("served"), "--append-only");
+                var copy = new StoredNights(
+                        Files.createDirectory(folder.resolve("copy")), "", "rest:" + server.endpoint() + "/r");
+                var stored = new StoredNights(
+                        folder,
+                        "copies: [{name: vault, url: '" + copy.repository().location() + "', verify: always}]\n")) {
+            for (int night = 0; night < 2; night++) {
+                stored.backUpWith(night, "db");
+                var steps = new CopySteps(
+                        stored.cluster(),
+                        stored.cluster().settings().copies().getFirst(),
+                        Locale.ENGLISH,
+                        stored::repository);
+                try (var report = new RunReport(stored.cluster(), Locale.ENGLISH)) {
+                    RunStatus status = new PartRunner(
+                                    stored.cluster(), Locale.ENGLISH, Optional.empty(), report, _ -> {})
+                            .run(steps);
+
+                    assertThat(status.steps())
+                            .extracting(StepResult::step, StepResult::outcome, StepResult::warnings)
+                            .containsExactly(
+                                    tuple(Step.COPY, StepResult.Outcome.OK, List.of()),
+                                    tuple(Step.VERIFY, StepResult.Outcome.OK, List.of()),
+                                    tuple(Step.FORGET, StepResult.Outcome.SKIPPED, List.of()),
+                                    tuple(Step.PRUNE, StepResult.Outcome.SKIPPED, List.of()));
+                }
+            }
         }
     }
 

@@ -23,11 +23,9 @@ import dev.jangada.repository.backend.RetryPolicy;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -116,6 +114,20 @@ class StepRetriesTest {
                 .isFalse();
     }
 
+    @Test
+    void whatHasBegunToChangeThingsIsNotRepeated() {
+        var retries = new StepRetries(notes::add, patient(Duration.ofMinutes(5)));
+        var tries = new AtomicInteger();
+        assertThatThrownBy(() -> retries.until(() -> {
+                    if (tries.incrementAndGet() == 2) {
+                        retries.noMore();
+                    }
+                    throw new Problem(ExitCode.FAILED, RepositoryMessage.S3_CLOCK, "x", 1);
+                }))
+                .isInstanceOf(Problem.class);
+        assertThat(tries).hasValue(2);
+    }
+
     /** It has the code of a name that DNS does not know. */
     @Test
     void aHostThatTheInventoryLacksIsNotWaitedFor() {
@@ -129,10 +141,7 @@ class StepRetriesTest {
     /** A person does not want to wait for an hour, and the night has the time. */
     @Test
     void whatSystemdStartsIsMorePatient() {
-        assertThat(new NightlyRun.Request(Locale.ENGLISH, Optional.empty(), Clock.systemUTC()).defaultRetryTimeout())
-                .isEqualTo(Duration.ofMinutes(1));
-        assertThat(new NightlyRun.Request(Locale.ENGLISH, Optional.of(Scope.USER), Clock.systemUTC())
-                        .defaultRetryTimeout())
-                .isEqualTo(Duration.ofHours(1));
+        assertThat(PartRunner.defaultRetryTimeout(Optional.empty())).isEqualTo(Duration.ofMinutes(1));
+        assertThat(PartRunner.defaultRetryTimeout(Optional.of(Scope.USER))).isEqualTo(Duration.ofHours(1));
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.files.UserEnvironment;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -128,9 +129,9 @@ final class CredentialPlugin {
         var variables = builder.environment();
         variables.clear();
         variables.putAll(environment.variables());
-        // The plugin does not need the repository's passphrase. S3 keys stay, because plugins for Amazon's clusters
+        // The plugin does not need the repository's credentials. S3 keys stay, because plugins for Amazon's clusters
         // need them.
-        variables.remove("JANGADA_PASSWORD");
+        UserEnvironment.removeBackupSecrets(variables);
         exec.path("env")
                 .forEach(variable -> variables.put(
                         variable.path("name").asText(),

@@ -85,6 +85,8 @@ class CredentialPluginTest {
     @Test
     void keepsThePassphraseOfTheBackupsFromIt() throws IOException {
         variables.put("JANGADA_PASSWORD", "verysecret");
+        variables.put("RESTIC_REST_PASSWORD", "verysecret");
+        variables.put("RCLONE_CONFIG_CLOUD_KEY", "verysecret");
         variables.put("AWS_PROFILE", "prod");
         script("env >\"$(dirname \"$0\")/env\"\n" + TALKATIVE);
         run("", "");

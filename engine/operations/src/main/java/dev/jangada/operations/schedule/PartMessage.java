@@ -2,8 +2,8 @@ package dev.jangada.operations.schedule;
 
 import dev.jangada.problem.Message;
 
-/** The messages of the nightly run. */
-enum NightlyMessage implements Message {
+/** The messages of the parts of a scheduled run. */
+enum PartMessage implements Message {
     STATE_DIRECTORY,
     STATUS_FILE_IGNORED,
     INCOMPLETE_BACKUP,
@@ -18,6 +18,7 @@ enum NightlyMessage implements Message {
     STATUS_FILE_STAYS,
     COPY_UNFINISHED,
     COPY_STEP_FAILED,
+    COPY_NOT_READABLE,
     APPEND_ONLY,
     LEFT_TO_SERVER
 }

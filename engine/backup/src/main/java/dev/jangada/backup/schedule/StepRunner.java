@@ -17,7 +17,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
 /**
- * Runs the steps of a scheduled run in order. After a failed step the rest is skipped, so that no old backup is removed
+ * Runs the steps of one part of a scheduled run in order. After a failed step the rest is skipped, so that no old backup is removed
  * while new ones fail. Steps that delete data are skipped without a failure if the repository is in use; the next run
  * does them.
  *
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * @param clock the time
  * @param limit the time limit; a run that hangs would block all later ones
  */
-public record ScheduledRun(
+public record StepRunner(
         String cluster, String tool, Optional<RunStatus> before, Locale locale, Clock clock, Duration limit) {
 
     /**
@@ -84,11 +84,25 @@ public record ScheduledRun(
      * @param numbers what was counted, by name in English
      * @param incomplete why the result is incomplete, if it is
      * @param warnings warnings for the user
+     * @param skipped why the step has turned out to be impossible, if that is no fault
      */
-    public record Done(Map<String, Long> numbers, Optional<Problem> incomplete, List<Problem> warnings) {
+    public record Done(
+            Map<String, Long> numbers,
+            Optional<Problem> incomplete,
+            List<Problem> warnings,
+            Optional<Problem> skipped) {
         public Done {
             warnings = List.copyOf(warnings);
             numbers = Map.copyOf(numbers);
+        }
+
+        public Done(Map<String, Long> numbers, Optional<Problem> incomplete, List<Problem> warnings) {
+            this(numbers, incomplete, warnings, Optional.empty());
+        }
+
+        /** A step that has done nothing, and stays due. */
+        public static Done skipped(Problem why) {
+            return new Done(Map.of(), Optional.empty(), List.of(), Optional.of(why));
         }
 
         /** A complete result without warnings. */
@@ -146,6 +160,9 @@ public record ScheduledRun(
     private StepResult run(Work work, Instant begun, TimeLimit end) {
         try {
             Done done = work.work().get();
+            if (done.skipped().isPresent()) {
+                return skipped(work.step(), begun, done.skipped().get());
+            }
             Outcome outcome = done.incomplete().isPresent() ? Outcome.INCOMPLETE : Outcome.OK;
             ExitCode code = done.incomplete().isPresent() ? ExitCode.INCOMPLETE : ExitCode.DONE;
             return new StepResult(
@@ -171,7 +188,7 @@ public record ScheduledRun(
             throw e;
         } catch (RuntimeException bug) {
             // Nobody watches a scheduled run, so the status file and the user's program must report the failure.
-            System.getLogger(ScheduledRun.class.getName())
+            System.getLogger(StepRunner.class.getName())
                     .log(System.Logger.Level.ERROR, work.step().word(), bug);
             return new StepResult(
                     work.step(),

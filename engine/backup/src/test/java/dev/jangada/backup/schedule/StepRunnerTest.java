@@ -3,10 +3,10 @@ package dev.jangada.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.backup.schedule.ScheduledRun.Done;
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
 import dev.jangada.backup.schedule.StepResult.Outcome;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.messages.RepositoryMessage;
@@ -25,7 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class ScheduledRunTest {
+class StepRunnerTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T02:30:00Z");
 
@@ -49,7 +49,7 @@ class ScheduledRunTest {
     }
 
     private static RunStatus run(Optional<RunStatus> before, Work... works) {
-        return new ScheduledRun("c", "t", before, Locale.of("pt", "BR"), Clock.fixed(NOW, ZoneOffset.UTC), LONG)
+        return new StepRunner("c", "t", before, Locale.of("pt", "BR"), Clock.fixed(NOW, ZoneOffset.UTC), LONG)
                 .run(List.of(works), Optional::empty);
     }
 
@@ -161,7 +161,7 @@ class ScheduledRunTest {
         for (int night = 0; night < 700; night++) {
             Instant begin = NOW.plus(Duration.ofDays(night)).plusSeconds(random.nextInt(3600));
             Clock clock = Clock.fixed(begin.plusSeconds(random.nextInt(1800)), ZoneOffset.UTC);
-            status = Optional.of(new ScheduledRun("c", "t", status, Locale.ENGLISH, clock, LONG)
+            status = Optional.of(new StepRunner("c", "t", status, Locale.ENGLISH, clock, LONG)
                     .run(
                             List.of(
                                     work(Step.VERIFY, every(Duration.ofDays(1)), () -> Done.complete(Map.of())),
@@ -181,7 +181,7 @@ class ScheduledRunTest {
 
     @Test
     void aSuccessOfTheFutureDoesNotPutAStepOff() {
-        RunStatus ahead = new ScheduledRun(
+        RunStatus ahead = new StepRunner(
                         "c",
                         "t",
                         Optional.empty(),
@@ -235,7 +235,7 @@ class ScheduledRunTest {
 
     @Test
     void aRunThatHangsIsEndedAndTold() {
-        RunStatus status = new ScheduledRun(
+        RunStatus status = new StepRunner(
                         "c", "t", Optional.empty(), Locale.ENGLISH, Clock.systemUTC(), Duration.ofMillis(50))
                 .run(
                         List.of(
@@ -259,7 +259,7 @@ class ScheduledRunTest {
 
     @Test
     void marginsThatCannotBeSeenAreNoFailure() {
-        RunStatus status = new ScheduledRun("c", "t", Optional.empty(), Locale.ENGLISH, Clock.systemUTC(), LONG)
+        RunStatus status = new StepRunner("c", "t", Optional.empty(), Locale.ENGLISH, Clock.systemUTC(), LONG)
                 .run(List.of(good(Step.CREATE)), () -> {
                     throw trouble();
                 });

@@ -9,10 +9,13 @@ import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
-import dev.jangada.backup.schedule.ScheduledRun.Done;
-import dev.jangada.backup.schedule.ScheduledRun.Due;
-import dev.jangada.backup.schedule.ScheduledRun.Work;
+import dev.jangada.backup.schedule.Headroom;
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepRunner.Done;
+import dev.jangada.backup.schedule.StepRunner.Due;
+import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.backup.verify.Verification;
@@ -20,13 +23,14 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.fleet.FleetMessage;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.operations.record.SwitchRecorder;
-import dev.jangada.problem.ByteSize;
+import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -37,6 +41,7 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PruneResult;
 import dev.jangada.settings.ScheduleSettings;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,49 +51,108 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a scheduled run: create, verify, forget, prune. The first step that needs the repository opens it. */
-final class NightlySteps implements AutoCloseable {
+/** The first part of a scheduled run: create, verify, forget, prune. */
+final class BackupSteps implements PartSteps {
+
+    /** The timeout for reading certificate expiry and etcd's free quota, for metrics. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(1);
 
     private final Cluster cluster;
     private final String name;
-    private final NightlyRun.Request request;
+    private final Optional<Scope> systemd;
+    private final Consumer<LocalizedMessage> listener;
     private final ScheduleSettings schedule;
-    private final StepRetries retries;
     private final Instant begun;
-    private @Nullable Repository repository;
+    private final SharedRepository repository;
+    private final Optional<RunStatus> before;
 
+    /** The start of the previous run, if the repository shows that it has not reported its end. */
     private Optional<Instant> unfinishedRun = Optional.empty();
+
+    private boolean isKillReported;
     private @Nullable Backup newBackup;
 
-    private @Nullable Problem prunedForSpace;
-
-    NightlySteps(Cluster cluster, String name, NightlyRun.Request request, Consumer<LocalizedMessage> listener) {
+    /** @param systemd the instance that started the run; the system's is asked to mount a missing repository disk */
+    BackupSteps(Cluster cluster, Optional<Scope> systemd, Consumer<LocalizedMessage> listener) {
         this.cluster = cluster;
-        this.name = name;
-        this.request = request;
-        this.begun = request.clock().instant();
+        this.name = cluster.backups().requireClusterName();
+        this.systemd = systemd;
+        this.listener = listener;
+        this.begun = cluster.clock().instant();
         this.schedule = cluster.settings().schedule();
-        this.retries = new StepRetries(listener, schedule.retryUnreachable().orElseGet(request::defaultRetryTimeout));
+        this.repository = new SharedRepository(cluster, this::opened, this::onOpened);
+        this.before = PartRunner.lastStatus(RunStatusFile.in(cluster.stateFolder(), name));
     }
 
-    List<Work> works() {
+    @Override
+    public RunStatusFile statusFile() {
+        return RunStatusFile.in(cluster.stateFolder(), name);
+    }
+
+    @Override
+    public Duration timeLimit() {
+        return schedule.timeout();
+    }
+
+    @Override
+    public SharedRepository repository() {
+        return repository;
+    }
+
+    @Override
+    public List<Work> works(StepRetries retries) {
         RetentionPolicy policy = ConfiguredRetention.nightly(cluster.retention());
         Due forget = policy.isEmpty() ? forgetChanges() : schedule.forget()::isDue;
-        return List.of(
-                new Work(Step.CREATE, Due.ALWAYS, () -> retries.until(() -> pruningIfFull(this::create))),
-                new Work(Step.VERIFY, schedule.verify()::isDue, () -> retries.until(() -> pruningIfFull(this::verify))),
-                new Work(
-                        Step.FORGET,
-                        new UnlessAppendOnly(forget, cluster, this::repository),
-                        () -> retries.until(() -> forget(policy))),
-                new Work(
-                        Step.PRUNE,
-                        new UnlessAppendOnly(schedule.prune()::isDue, cluster, this::repository),
-                        () -> retries.until(this::prune)));
+        return ProtectStep.after(
+                List.of(
+                        new Work(Step.CREATE, Due.ALWAYS, () -> create(retries)),
+                        new Work(Step.VERIFY, schedule.verify()::isDue, this::verify),
+                        new Work(Step.FORGET, new UnlessAppendOnly(forget, repository), () -> forget(policy)),
+                        new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, repository), this::prune)),
+                repository);
+    }
+
+    @Override
+    public Optional<Headroom> headroom() {
+        return Optional.of(new CollectStatus(cluster, STATUS_TIMEOUT, cluster.clock())
+                .apiAndEtcd(name)
+                .headroom());
+    }
+
+    @Override
+    public void reportKilled(RunReport report, Instant start) {
+        // The status file knows better if the run has ended, and only failed to say so elsewhere.
+        if (!isKillReported && before.stream().allMatch(last -> last.ended().isBefore(start))) {
+            isKillReported = true;
+            var killed = LocalizedMessage.of(FleetMessage.RUN_UNFINISHED, start);
+            listener.accept(killed);
+            report.notifier().runKilled(killed);
+        }
+    }
+
+    @Override
+    public void reportEnded(RunReport report, RunStatus status) {
+        // A Pod has no lock file from the run before.
+        unfinishedRun.ifPresent(start -> reportKilled(report, start));
+        report.ended(Nightly.Part.BACKUP, statusFile(), status);
+        report.check(Nightly.Part.BACKUP, repository::get);
+    }
+
+    /** The ID of the backup that this run has stored, if its volumes are due. */
+    Optional<String> volumesOf() {
+        // Runs are never exactly one interval apart.
+        Duration slack = before.map(
+                        last -> Duration.between(last.begun(), begun).dividedBy(2))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
+        return Optional.ofNullable(newBackup)
+                .filter(_ -> VolumeSteps.isDue(
+                        cluster, name, cluster.clock().instant().plus(slack)))
+                .map(backup -> backup.id().toString());
     }
 
     /** Without rules for backups, the step runs only if there is a change log, which gets a snapshot every hour. */
@@ -102,7 +166,7 @@ final class NightlySteps implements AutoCloseable {
             @Override
             public boolean isSetUp() {
                 try {
-                    return ChangeLog.clusters(repository()).contains(name);
+                    return ChangeLog.clusters(repository.get()).contains(name);
                 } catch (Problem reportedByTheStep) {
                     return true;
                 }
@@ -110,31 +174,13 @@ final class NightlySteps implements AutoCloseable {
         };
     }
 
-    /** The backup that this run has stored. */
-    Optional<Backup> newBackup() {
-        return Optional.ofNullable(newBackup);
-    }
-
-    /** The repository, which stays open until the steps are closed. */
-    Repository repository() {
-        Repository open = repository;
-        if (open == null) {
-
-            open = opened();
-            repository = open;
-            unfinishedRun = new StatusPublisher(cluster, name, open, request.clock()).runStarted(begun);
-            try {
-                new SwitchRecorder(cluster, name, open).applySettings();
-            } catch (Problem problem) {
-                cluster.notices().warn(problem);
-            }
+    private void onOpened(Repository open) {
+        unfinishedRun = new StatusPublisher(cluster, name, open, cluster.clock()).runStarted(begun);
+        try {
+            new SwitchRecorder(cluster, name, open).applySettings();
+        } catch (Problem problem) {
+            cluster.notices().warn(problem);
         }
-        return open;
-    }
-
-    /** The start of the previous run, if the repository shows that it has not reported its end. */
-    Optional<Instant> unfinishedRun() {
-        return unfinishedRun;
     }
 
     /** Opens the repository, and mounts its disk if it is missing: a file server may have been down when the run started. */
@@ -142,7 +188,7 @@ final class NightlySteps implements AutoCloseable {
         try {
             return cluster.repository().open();
         } catch (Problem problem) {
-            if (!request.systemd().equals(Optional.of(Scope.SYSTEM))) {
+            if (!systemd.equals(Optional.of(Scope.SYSTEM))) {
                 throw problem;
             }
             boolean isMounted = cluster.repository()
@@ -157,42 +203,9 @@ final class NightlySteps implements AutoCloseable {
         }
     }
 
-    /** Does some work again after a prune, if the disk is full and no step has pruned yet. Backups are never removed for that. */
-    Done pruningIfFull(Supplier<Done> work) {
-        try {
-            return work.get();
-        } catch (Problem full) {
-            if (!full.isRepositoryFull()
-                    || prunedForSpace != null
-                    || schedule.prune().every().isEmpty()
-                    || UnlessAppendOnly.isAppendOnly(cluster, this::repository)) {
-                throw full;
-            }
-            long freed = freed(PruneOptions.UNUSED_PACKS_ONLY);
-            try {
-                freed += freed(PruneOptions.DEFAULT);
-            } catch (Problem stillFull) {
-                full.addSuppressed(stillFull);
-            }
-            if (freed == 0) {
-                throw full;
-            }
-            prunedForSpace =
-                    new Problem(full, ExitCode.DONE, NightlyMessage.MADE_ROOM, ByteSize.in(request.locale(), freed));
-            cluster.notices().warn(prunedForSpace);
-            return work.get();
-        }
-    }
-
-    private long freed(PruneOptions options) {
-        return new PruneRepository(cluster, repository())
-                .run(options, plan -> !plan.isEmpty())
-                .freedBytes();
-    }
-
-    private Done create() {
+    private Done create(StepRetries retries) {
         try (CreateBackup backup =
-                CreateBackup.plan(cluster, CreateBackup.Request.SCHEDULED, Optional.of(this::repository))) {
+                CreateBackup.plan(cluster, CreateBackup.Request.SCHEDULED, Optional.of(repository::get))) {
             if (!retries.isOver()) {
                 backup.requireEtcd();
             }
@@ -206,10 +219,10 @@ final class NightlySteps implements AutoCloseable {
             BackupManifest manifest = created.manifest();
 
             Optional<Problem> incomplete = manifest.complete()
-                    ? held(cluster, repository(), name, hold -> !hold.isVolume())
+                    ? held(cluster, repository.get(), name, hold -> !hold.isVolume())
                     : Optional.of(new Problem(
                             ExitCode.INCOMPLETE,
-                            NightlyMessage.INCOMPLETE_BACKUP,
+                            PartMessage.INCOMPLETE_BACKUP,
                             created.backup().id().brief(),
                             manifest.gaps().size(),
                             cluster.hints()
@@ -220,7 +233,6 @@ final class NightlySteps implements AutoCloseable {
                                             created.backup().id().brief())));
             var warnings = new ArrayList<Problem>(manifest.warnings());
             created.lockLeftBehind().ifPresent(warnings::add);
-            Optional.ofNullable(prunedForSpace).ifPresent(warnings::add);
             return new Done(
                     Map.of(
                             "objects", manifest.objects(),
@@ -237,7 +249,7 @@ final class NightlySteps implements AutoCloseable {
     private Done verify() {
         var warnings = new ArrayList<Problem>();
         Backup backup = newBackup == null
-                ? new Backups(repository()).find(Backups.LATEST, Optional.of(name), warnings::add)
+                ? new Backups(repository.get()).find(Backups.LATEST, Optional.of(name), warnings::add)
                 : newBackup;
         VerifyBackup.Result result;
         try (VerifyBackup verify = VerifyBackup.plan(cluster, _ -> backup)) {
@@ -245,20 +257,21 @@ final class NightlySteps implements AutoCloseable {
         } catch (Problem problem) {
             // A damaged index ends a verification before it has a result to record.
             if (problem.exitCode() == ExitCode.CORRUPT) {
-                new CheckRepository(cluster, repository())
+                new CheckRepository(cluster, repository.get())
                         .reassess(Set.of(DamageLog.Scope.OUTER))
                         .forEach(cluster.notices()::warn);
             }
             throw problem;
         }
         warnings.addAll(result.warnings());
-        CheckRepository.Scrub scrub = new CheckRepository(cluster.withName(Optional.of(name)), repository()).scrub();
+        CheckRepository.Scrub scrub =
+                new CheckRepository(cluster.withName(Optional.of(name)), repository.get()).scrub();
         warnings.addAll(scrub.warnings());
         Verification verification = result.verification();
         if (!verification.valid()) {
             throw new Problem(
                     ExitCode.CORRUPT,
-                    NightlyMessage.BACKUP_NOT_SOUND,
+                    PartMessage.BACKUP_NOT_SOUND,
                     backup.id().brief(),
                     verification.findings().getFirst());
         }
@@ -289,10 +302,10 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private Done forgetNow(RetentionPolicy policy) {
-        Set<Id> made = newBackup().map(Backup::id).stream().collect(Collectors.toSet());
+        Set<Id> made = Stream.ofNullable(newBackup).map(Backup::id).collect(Collectors.toSet());
         ForgetBackups.Result result = ForgetBackups.plan(
                         cluster.withName(Optional.of(name)),
-                        repository(),
+                        repository.get(),
                         ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.WITHOUT_VOLUMES, made))
                 .run();
         RetentionPlan plan = result.backups();
@@ -308,17 +321,10 @@ final class NightlySteps implements AutoCloseable {
     }
 
     private Done prune() {
-        PruneResult result = new PruneRepository(cluster, repository())
+        PruneResult result = new PruneRepository(cluster, repository.get())
                 .outer(PruneOptions.DEFAULT, PruneRepository.Listener.ALL)
                 .orElseThrow();
         return pruned(result);
-    }
-
-    @Override
-    public void close() {
-        if (repository != null) {
-            repository.close();
-        }
     }
 
     /** Why a step is partial although it has stored all that it could read: the first of some holds that needs attention. */
@@ -349,8 +355,7 @@ final class NightlySteps implements AutoCloseable {
         return new Done(
                 numbers,
                 nothing
-                        ? Optional.of(
-                                new Problem(ExitCode.INCOMPLETE, NightlyMessage.NOTHING_PRUNED, result.retained()))
+                        ? Optional.of(new Problem(ExitCode.INCOMPLETE, PartMessage.NOTHING_PRUNED, result.retained()))
                         : Optional.empty(),
                 result.warnings());
     }

@@ -2,17 +2,17 @@ package dev.jangada.operations.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.backup.schedule.ScheduledRun.Done;
+import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.prune.PruneResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class NightlyStepsTest {
+class BackupStepsTest {
 
     private static Done pruned(int removed, long freed, int retained) {
-        return NightlySteps.pruned(new PruneResult(removed, 0, freed, retained, Optional.empty(), Optional.empty()));
+        return BackupSteps.pruned(new PruneResult(removed, 0, freed, retained, Optional.empty(), Optional.empty()));
     }
 
     @Test
