@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,8 +99,9 @@ class ScheduledPartsTest {
 
         Nightly.Result run = night(() -> machine.disk.freeBytes.set(freeBytes));
 
-        StepResult create =
-                run.parts().get(Nightly.Part.VOLUMES).result(Step.CREATE).orElseThrow();
+        StepResult create = Objects.requireNonNull(run.parts().get(Nightly.Part.VOLUMES))
+                .result(Step.CREATE)
+                .orElseThrow();
         assertThat(create.outcome()).isEqualTo(Outcome.OK);
         assertThat(create.warnings()).extracting(StepResult.StoredMessage::code).contains("made-room");
         assertThat(machine.monitor.problems()).isEmpty();
@@ -176,7 +178,7 @@ class ScheduledPartsTest {
         assertCopyFails(night());
 
         setCopy(copy, verify + "retention: {keepLast: 1}");
-        assertThat(night().copies().get(CopyModel.NAME).steps())
+        assertThat(Objects.requireNonNull(night().copies().get(CopyModel.NAME)).steps())
                 .extracting(StepResult::step, StepResult::outcome)
                 .contains(tuple(Step.FORGET, Outcome.OK), tuple(Step.PRUNE, Outcome.OK));
         assertAllIsWell(night());
@@ -213,7 +215,9 @@ class ScheduledPartsTest {
         Nightly.Result run = night();
 
         assertAllIsWell(run);
-        assertThat(run.copies().get(CopyModel.NAME).result(Step.VERIFY).map(StepResult::outcome))
+        assertThat(Objects.requireNonNull(run.copies().get(CopyModel.NAME))
+                        .result(Step.VERIFY)
+                        .map(StepResult::outcome))
                 .contains(Outcome.SKIPPED);
         assertThat(copy.files().keySet()).noneMatch(name -> name.contains("scrub"));
     }

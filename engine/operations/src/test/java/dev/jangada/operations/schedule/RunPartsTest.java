@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +81,9 @@ class RunPartsTest {
                     stored.cluster(), new Nightly.Rest(Optional.of(backup.id().toString()), false, false));
 
             assertThat(notes).contains("trying-again");
-            assertThat(result.parts().get(Nightly.Part.VOLUMES).exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(Objects.requireNonNull(result.parts().get(Nightly.Part.VOLUMES))
+                            .exitCode())
+                    .isEqualTo(ExitCode.FAILED);
             assertThat(stored.catalog().runs(Optional.empty())).hasSize(1);
         }
     }
