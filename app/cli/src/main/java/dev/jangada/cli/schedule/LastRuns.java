@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.settings.CopySettings;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ record LastRuns(
         // The drill of an earlier run may have been repeated by hand since.
         Optional<RunStatus> drillOfRun = drill.filter(
                 status -> run.stream().noneMatch(last -> last.begun().isAfter(status.begun())));
-        return Nightly.exitCode(Stream.concat(
+        return ScheduledRun.exitCode(Stream.concat(
                         Stream.of(exitCode(run), exitCode(volumes), exitCode(drillOfRun)),
                         copies.values().stream().map(RunStatus::exitCode))
                 .toList());

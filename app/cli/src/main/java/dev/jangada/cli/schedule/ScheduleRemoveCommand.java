@@ -6,7 +6,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetSchedule;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
@@ -57,7 +57,8 @@ final class ScheduleRemoveCommand implements Callable<Integer> {
         var backup = new ContinuousBackup(jangada);
         boolean wasOn = hasRecorder || continuous ? backup.switchOff(hasRecorder) : backup.switchOffIfPossible();
         if (!continuous) {
-            Nightly.switchOff(jangada.globals().cluster(), jangada.terminal().locale());
+            ScheduledRun.switchOff(
+                    jangada.globals().cluster(), jangada.terminal().locale());
         }
         if (!continuous && systemd.isEmpty()) {
             // A line in a crontab still starts backups.

@@ -7,7 +7,7 @@ import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import java.time.Instant;
@@ -54,16 +54,17 @@ final class ScheduleRunCommand implements Callable<Integer> {
         // Explains how to name the cluster for a timer, if it has no name.
         ClusterSchedule schedule = ClusterSchedule.of(jangada);
         access.waitForLocks(jangada.globals().settings().schedule().retryLock());
-        var nightly = new Nightly(access.cluster(jangada), terminal.locale(), startedBy(terminal));
-        var output = new Output(nightly, schedule, terminal);
-        Nightly.Result result = volumesOf != null || drillOnly || copiesOnly
-                ? nightly.runRest(new Nightly.Rest(Optional.ofNullable(volumesOf), drillOnly, copiesOnly), output)
-                : nightly.run(output);
+        var run = new ScheduledRun(access.cluster(jangada), terminal.locale(), startedBy(terminal));
+        var output = new Output(run, schedule, terminal);
+        ScheduledRun.Result result = volumesOf != null || drillOnly || copiesOnly
+                ? run.runRest(new ScheduledRun.Rest(Optional.ofNullable(volumesOf), drillOnly, copiesOnly), output)
+                : run.run(output);
         return result.exitCode().code();
     }
 
     /** Prints each part of the run when it ends. */
-    private record Output(Nightly nightly, ClusterSchedule schedule, Terminal terminal) implements Nightly.Listener {
+    private record Output(ScheduledRun run, ClusterSchedule schedule, Terminal terminal)
+            implements ScheduledRun.Listener {
         @Override
         public void onNote(LocalizedMessage note) {
             terminal.note(note.message(), note.arguments().toArray());
@@ -75,9 +76,9 @@ final class ScheduleRunCommand implements Callable<Integer> {
         }
 
         @Override
-        public void onEnded(Nightly.Part part, RunStatus status, Optional<Instant> nextDrill) {
+        public void onEnded(ScheduledRun.Part part, RunStatus status, Optional<Instant> nextDrill) {
             var rows = new ArrayList<>(
-                    part == Nightly.Part.VOLUMES
+                    part == ScheduledRun.Part.VOLUMES
                             ? RunTable.volumeRows(terminal, status)
                             : RunTable.rows(terminal, status));
             nextDrill.ifPresent(time -> rows.add(RunTable.drillNotDue(terminal, time)));
@@ -99,25 +100,25 @@ final class ScheduleRunCommand implements Callable<Integer> {
         }
 
         @Override
-        public void onStillRunning(Nightly.Part part) {
+        public void onStillRunning(ScheduledRun.Part part) {
             terminal.warn(
-                    part == Nightly.Part.VOLUMES
+                    part == ScheduledRun.Part.VOLUMES
                             ? ScheduleCommandMessage.VOLUMES_STILL_RUNNING
                             : ScheduleCommandMessage.DRILL_STILL_RUNNING);
         }
 
         /** Under systemd, continues in another process, so that the timer can start the next backup meanwhile. */
         @Override
-        public boolean detach(Nightly.Rest rest) {
-            if (nightly.systemd().isEmpty()) {
+        public boolean detach(ScheduledRun.Rest rest) {
+            if (run.systemd().isEmpty()) {
                 return false;
             }
 
             String suffix = rest.volumesOf()
                     .map(backup -> "-volumes-" + backup.substring(0, 8))
                     .orElseGet(() -> (rest.hasDrill() ? "-drill-" : "-copies-")
-                            + nightly.cluster().clock().instant().getEpochSecond());
-            var scope = new TransientScope(nightly.systemd().get(), schedule.name() + suffix);
+                            + run.cluster().clock().instant().getEpochSecond());
+            var scope = new TransientScope(run.systemd().get(), schedule.name() + suffix);
             // systemd removes the credentials of a service when it finishes.
             if (terminal.environment().containsKey("CREDENTIALS_DIRECTORY") || !scope.startAgain(arguments(rest))) {
                 terminal.warn(aboutFirst(
@@ -137,14 +138,14 @@ final class ScheduleRunCommand implements Callable<Integer> {
             return true;
         }
 
-        private static Message aboutFirst(Nightly.Rest rest, Message volumes, Message drill, Message copies) {
+        private static Message aboutFirst(ScheduledRun.Rest rest, Message volumes, Message drill, Message copies) {
             if (rest.volumesOf().isPresent()) {
                 return volumes;
             }
             return rest.hasDrill() ? drill : copies;
         }
 
-        private static String[] arguments(Nightly.Rest rest) {
+        private static String[] arguments(ScheduledRun.Rest rest) {
             var words = new ArrayList<String>();
             rest.volumesOf().ifPresent(backup -> words.addAll(List.of(VOLUMES_OF, backup)));
             if (rest.hasDrill()) {

@@ -138,8 +138,8 @@ final class BackupSteps implements PartSteps {
     public void reportEnded(RunReport report, RunStatus status) {
         // A Pod has no lock file from the run before.
         unfinishedRun.ifPresent(start -> reportKilled(report, start));
-        report.ended(Nightly.Part.BACKUP, statusFile(), status);
-        report.check(Nightly.Part.BACKUP, repository::get);
+        report.ended(ScheduledRun.Part.BACKUP, statusFile(), status);
+        report.check(ScheduledRun.Part.BACKUP, repository::get);
     }
 
     /** The ID of the backup that this run has stored, if its volumes are due. */

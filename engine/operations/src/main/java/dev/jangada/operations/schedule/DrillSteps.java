@@ -102,7 +102,7 @@ final class DrillSteps implements PartSteps {
                     repository.get(),
                     Collections.min(List.of(begun, cluster.clock().instant())),
                     killed);
-            report.check(Nightly.Part.DRILL, repository::get);
+            report.check(ScheduledRun.Part.DRILL, repository::get);
         } catch (Problem problem) {
             cluster.notices().warn(problem);
         }
@@ -110,8 +110,8 @@ final class DrillSteps implements PartSteps {
 
     @Override
     public void reportEnded(RunReport report, RunStatus status) {
-        report.ended(Nightly.Part.DRILL, statusFile(), status);
-        report.check(Nightly.Part.DRILL, repository::get);
+        report.ended(ScheduledRun.Part.DRILL, statusFile(), status);
+        report.check(ScheduledRun.Part.DRILL, repository::get);
     }
 
     /** A finding fails the step. A drill that could not run leaves it incomplete. Only its preparation is retried. */

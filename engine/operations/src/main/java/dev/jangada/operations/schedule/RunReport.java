@@ -15,7 +15,7 @@ import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.notify.Notifier;
-import dev.jangada.operations.schedule.Nightly.Part;
+import dev.jangada.operations.schedule.ScheduledRun.Part;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -168,12 +168,12 @@ final class RunReport implements AutoCloseable {
         }
     }
 
-    Nightly.Result result() {
-        return new Nightly.Result(parts, copies, status);
+    ScheduledRun.Result result() {
+        return new ScheduledRun.Result(parts, copies, status);
     }
 
     /** Ends a run that another process continues. Only that one can ping a success. */
-    Nightly.Result handOver() {
+    ScheduledRun.Result handOver() {
         return end(failures().toList(), false);
     }
 
@@ -181,7 +181,7 @@ final class RunReport implements AutoCloseable {
      * Ends the run with its ping. A protection that has stopped fails it even if no step of this run has: the monitor may be the
      * only target, and a success would end its alarm.
      */
-    Nightly.Result finish() {
+    ScheduledRun.Result finish() {
         List<String> problems = failures().toList();
         if (problems.isEmpty()) {
             problems = status.stream()
@@ -201,7 +201,7 @@ final class RunReport implements AutoCloseable {
                 notStored.map(notifier::text).stream());
     }
 
-    private Nightly.Result end(List<String> problems, boolean isAllDone) {
+    private ScheduledRun.Result end(List<String> problems, boolean isAllDone) {
         notifier.close();
         if (isAllDone || !problems.isEmpty()) {
             notifier.pingRun(problems);

@@ -102,8 +102,8 @@ final class VolumeSteps implements PartSteps {
 
     @Override
     public void reportEnded(RunReport report, RunStatus status) {
-        report.ended(Nightly.Part.VOLUMES, statusFile(), status);
-        report.check(Nightly.Part.VOLUMES, repository::get);
+        report.ended(ScheduledRun.Part.VOLUMES, statusFile(), status);
+        report.check(ScheduledRun.Part.VOLUMES, repository::get);
     }
 
     private Done create(StepRetries retries) {

@@ -28,7 +28,7 @@ import dev.jangada.operations.access.ClusterOverrides;
 import dev.jangada.operations.access.FakeUser;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.notify.Notifier;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Message;
@@ -208,7 +208,7 @@ class OneVerdictTest {
         assertThat(status().has(FindingType.RUN_NOT_WELL)).isTrue();
         assertThat(status().protection().row(Layer.SCHEDULE).state()).isEqualTo(State.FAILING);
 
-        Nightly.switchOff(cluster(), Locale.ENGLISH);
+        ScheduledRun.switchOff(cluster(), Locale.ENGLISH);
         assertThat(status().protection().row(Layer.SCHEDULE).state()).isEqualTo(State.OFF);
     }
 
@@ -452,9 +452,9 @@ class OneVerdictTest {
             Path node = Files.writeString(
                     folder.resolve("node.yaml"), "{apiVersion: v1, kind: Node, metadata: {name: node1}}");
             var _ = live.kubectl("create", "-f", node.toString()).orFail();
-            var nightly = new Nightly(cluster(), Locale.ENGLISH, Optional.empty());
+            var nightly = new ScheduledRun(cluster(), Locale.ENGLISH, Optional.empty());
 
-            assertThat(nightly.run(Nightly.Listener.NONE).exitCode()).isEqualTo(ExitCode.DONE);
+            assertThat(nightly.run(ScheduledRun.Listener.NONE).exitCode()).isEqualTo(ExitCode.DONE);
             now = Instant.now();
             assertThat(row().health()).isEqualTo(Health.DOWN);
             assertThat(messages()).containsExactly("cluster problem");
@@ -469,7 +469,8 @@ class OneVerdictTest {
             var _ = live.kubectl("create", "-f", claim.toString()).orFail();
             var _ = live.kubectl("wait", "--for=jsonpath={.status.phase}=Bound", "--timeout=2m", "pvc/data")
                     .orFail();
-            Nightly.Result result = new Nightly(cluster(), Locale.ENGLISH, Optional.empty()).run(Nightly.Listener.NONE);
+            ScheduledRun.Result result =
+                    new ScheduledRun(cluster(), Locale.ENGLISH, Optional.empty()).run(ScheduledRun.Listener.NONE);
 
             assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
             assertThat(result.status()

@@ -12,7 +12,7 @@ import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
@@ -39,7 +39,7 @@ record Alarms(Machine machine) {
      * @param faults those that the user must have heard of by now
      * @param isCalm whether nothing at all is wrong
      */
-    void checkAfterRun(Nightly.Result run, List<Fault> faults, boolean isCalm) {
+    void checkAfterRun(ScheduledRun.Result run, List<Fault> faults, boolean isCalm) {
         ClusterStatus status = status();
         Protection table = status.protection();
         MemberStatus fleet = machine.fleetRow();

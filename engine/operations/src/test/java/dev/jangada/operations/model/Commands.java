@@ -11,7 +11,7 @@ import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.MigrateRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.operations.record.SwitchRecorder;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 final class Commands {
     private Commands() {}
 
-    static Nightly.Result scheduleRun(Cluster cluster) {
-        return new Nightly(cluster, Locale.ENGLISH, Optional.empty()).run(Nightly.Listener.NONE);
+    static ScheduledRun.Result scheduleRun(Cluster cluster) {
+        return new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty()).run(ScheduledRun.Listener.NONE);
     }
 
     static boolean create(Cluster cluster, CreateBackup.Request request) {

@@ -8,7 +8,7 @@ import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.model.Model.Effect;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
@@ -65,8 +65,10 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
         life.expectSuccess(
                 "schedule run --copies",
                 Effect.ADDS,
-                cluster -> new Nightly(cluster, Locale.ENGLISH, Optional.empty())
-                                .runRest(new Nightly.Rest(Optional.empty(), false, true), Nightly.Listener.NONE)
+                cluster -> new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty())
+                                .runRest(
+                                        new ScheduledRun.Rest(Optional.empty(), false, true),
+                                        ScheduledRun.Listener.NONE)
                                 .exitCode()
                         == ExitCode.DONE);
     }

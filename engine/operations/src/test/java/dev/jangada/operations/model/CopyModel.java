@@ -8,7 +8,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.CopyRow;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.Step;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.format.Id;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class CopyModel {
         return new Ledger(disk, life.model.misdated);
     }
 
-    private void check(Optional<Nightly.Result> run) {
+    private void check(Optional<ScheduledRun.Result> run) {
         promised.putAll(life.model.first.backups);
         if (ledger.disk.find("config").isEmpty()) {
             return;

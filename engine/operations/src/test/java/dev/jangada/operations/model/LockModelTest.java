@@ -7,7 +7,7 @@ import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.status.FindingType;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.backend.FileKind;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class LockModelTest {
                 var locks = new LockModel(life, life.machine.disk);
                 life.afterRun = run -> {
                     locks.check(parts(run), parts(run).size() > 1);
-                    run.flatMap(Nightly.Result::status)
+                    run.flatMap(ScheduledRun.Result::status)
                             .flatMap(status ->
                                     status.protection().row(Layer.OBJECT_LOCK).last())
                             .ifPresent(until -> assertThat(until)
@@ -62,7 +62,7 @@ class LockModelTest {
 
     /** Adds a copy with its own retention, in another bucket. */
     private static void lockedCopy(Simulation life) {
-        Consumer<Optional<Nightly.Result>> first = life.afterRun;
+        Consumer<Optional<ScheduledRun.Result>> first = life.afterRun;
         var copy = new LockModel(life, CopyModel.switchOn(life).ledger.disk);
         life.afterRun = life.afterRun.andThen(first).andThen(run -> {
             copy.check(
@@ -70,7 +70,7 @@ class LockModelTest {
                             .flatMap(result -> result.copies().values().stream())
                             .toList(),
                     true);
-            run.flatMap(Nightly.Result::status)
+            run.flatMap(ScheduledRun.Result::status)
                     .ifPresent(status -> assertThat(status.protection()
                                     .copies()
                                     .getFirst()
@@ -82,7 +82,7 @@ class LockModelTest {
         });
     }
 
-    private static List<RunStatus> parts(Optional<Nightly.Result> run) {
+    private static List<RunStatus> parts(Optional<ScheduledRun.Result> run) {
         return run.stream().flatMap(result -> result.parts().values().stream()).toList();
     }
 
@@ -131,7 +131,8 @@ class LockModelTest {
             assertThat(life.alarms.status().has(FindingType.LOCKS_END)).isTrue();
             List<FakeDisk.File> packs = life.machine.disk.list("", FileKind.PACK);
             locks.bucket.refusesLocks = true;
-            Nightly.Result refused = life.machine.run(Commands::scheduleRun).orElseThrow();
+            ScheduledRun.Result refused =
+                    life.machine.run(Commands::scheduleRun).orElseThrow();
             assertThat(parts(Optional.of(refused)).getFirst().steps().stream()
                             .map(step -> step.step().word() + " " + step.outcome()))
                     .containsExactly("create OK", "verify OK", "forget OK", "prune FAILED", "protect INCOMPLETE");
@@ -154,7 +155,7 @@ class LockModelTest {
             locks.bucket.refusesLocks = false;
             life.time.setError(Duration.ofDays(4000));
             life.machine.disk.freeBytes.set(Long.MIN_VALUE / 2);
-            Nightly.Result failed = life.machine.run(Commands::scheduleRun).orElseThrow();
+            ScheduledRun.Result failed = life.machine.run(Commands::scheduleRun).orElseThrow();
             assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
             locks.check(parts(Optional.of(failed)), false);
             assertThat(row(life).state()).isEqualTo(State.ON);

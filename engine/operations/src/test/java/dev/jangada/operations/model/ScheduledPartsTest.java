@@ -11,7 +11,7 @@ import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.schedule.StepResult.Outcome;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.maintenance.CheckRepository;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
@@ -56,19 +56,19 @@ class ScheduledPartsTest {
         life.close();
     }
 
-    private Nightly.Result night() {
+    private ScheduledRun.Result night() {
         return night(() -> {});
     }
 
-    private Nightly.Result night(Runnable afterBackup) {
+    private ScheduledRun.Result night(Runnable afterBackup) {
         life.time.pass(Duration.ofDays(1));
         life.cluster.work();
         machine.monitor.takePings();
-        return machine.run(cluster -> new Nightly(cluster, Locale.ENGLISH, Optional.empty())
-                        .run(new Nightly.Listener() {
+        return machine.run(cluster -> new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty())
+                        .run(new ScheduledRun.Listener() {
                             @Override
-                            public void onEnded(Nightly.Part part, RunStatus status, Optional<Instant> nextDrill) {
-                                if (part == Nightly.Part.BACKUP) {
+                            public void onEnded(ScheduledRun.Part part, RunStatus status, Optional<Instant> nextDrill) {
+                                if (part == ScheduledRun.Part.BACKUP) {
                                     afterBackup.run();
                                 }
                             }
@@ -97,9 +97,9 @@ class ScheduledPartsTest {
         }
         writeLargeFile(LARGE_BYTES);
 
-        Nightly.Result run = night(() -> machine.disk.freeBytes.set(freeBytes));
+        ScheduledRun.Result run = night(() -> machine.disk.freeBytes.set(freeBytes));
 
-        StepResult create = Objects.requireNonNull(run.parts().get(Nightly.Part.VOLUMES))
+        StepResult create = Objects.requireNonNull(run.parts().get(ScheduledRun.Part.VOLUMES))
                 .result(Step.CREATE)
                 .orElseThrow();
         assertThat(create.outcome()).isEqualTo(Outcome.OK);
@@ -147,7 +147,7 @@ class ScheduledPartsTest {
                 .contains(false);
     }
 
-    private void assertCopyFails(Nightly.Result run) {
+    private void assertCopyFails(ScheduledRun.Result run) {
         assertThat(run.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
         assertThat(machine.monitor.takePings()).isNotEmpty().noneMatch(FakeMonitor.Ping::isSuccess);
         assertThat(life.alarms.status().protection().layers(State.FAILING)).containsExactly(Layer.SECOND_COPY);
@@ -155,7 +155,7 @@ class ScheduledPartsTest {
         assertThat(machine.monitor.problems().get("copy")).contains("-r " + CopyModel.NAME);
     }
 
-    private void assertAllIsWell(Nightly.Result run) {
+    private void assertAllIsWell(ScheduledRun.Result run) {
         assertThat(run.exitCode()).isEqualTo(ExitCode.DONE);
         assertThat(machine.monitor.problems()).isEmpty();
         assertThat(life.alarms.status().protection().layers(State.FAILING)).isEmpty();
@@ -197,7 +197,7 @@ class ScheduledPartsTest {
         life.choices.periodDays = Simulation.LONG_PERIOD_DAYS;
 
         Instant end = life.time.now().plus(Simulation.SCRUB_PERIOD);
-        Nightly.Result run;
+        ScheduledRun.Result run;
         do {
             life.time.pass(Duration.ofDays(Simulation.LONG_PERIOD_DAYS - 1));
             run = night();
@@ -212,7 +212,7 @@ class ScheduledPartsTest {
         night();
         life.time.pass(Duration.ofHours(1));
 
-        Nightly.Result run = night();
+        ScheduledRun.Result run = night();
 
         assertAllIsWell(run);
         assertThat(Objects.requireNonNull(run.copies().get(CopyModel.NAME))

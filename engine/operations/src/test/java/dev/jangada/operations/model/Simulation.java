@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.model.Model.Effect;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class Simulation implements AutoCloseable {
 
     boolean isRecorderRunning = true;
     /** Further checks after each scheduled run; its result is empty if it was killed. */
-    Consumer<Optional<Nightly.Result>> afterRun = _ -> {};
+    Consumer<Optional<ScheduledRun.Result>> afterRun = _ -> {};
 
     /** Whether processes are killed now and then. Repairs are not, because the user would repeat them. */
     boolean hasKills;
@@ -169,7 +169,7 @@ final class Simulation implements AutoCloseable {
 
     private void scheduledRun() {
         machine.monitor.takePings();
-        Optional<Nightly.Result> run = attempt("schedule run", Commands::scheduleRun);
+        Optional<ScheduledRun.Result> run = attempt("schedule run", Commands::scheduleRun);
         assertThat(run.isPresent() || machine.wasKilled())
                 .as("a scheduled run reports its failures in its result")
                 .isTrue();
@@ -252,7 +252,7 @@ final class Simulation implements AutoCloseable {
                 calls.put(name, machine.calls());
                 note(
                         name,
-                        result.orElseThrow() instanceof Nightly.Result run
+                        result.orElseThrow() instanceof ScheduledRun.Result run
                                 ? run.exitCode() + " "
                                         + machine.monitor.problems().keySet()
                                 : result.get());

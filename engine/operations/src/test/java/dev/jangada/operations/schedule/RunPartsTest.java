@@ -50,7 +50,7 @@ class RunPartsTest {
 
     private final List<String> notes = new ArrayList<>();
 
-    private final Nightly.Listener listener = new Nightly.Listener() {
+    private final ScheduledRun.Listener listener = new ScheduledRun.Listener() {
         @Override
         public void onNote(LocalizedMessage note) {
             notes.add(note.code());
@@ -67,8 +67,8 @@ class RunPartsTest {
         return "  kubeconfig: " + kubeconfig + "\n";
     }
 
-    private Nightly.Result run(Cluster cluster, Nightly.Rest rest) {
-        return new Nightly(cluster, Locale.ENGLISH, Optional.empty()).runRest(rest, listener);
+    private ScheduledRun.Result run(Cluster cluster, ScheduledRun.Rest rest) {
+        return new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty()).runRest(rest, listener);
     }
 
     @Test
@@ -77,11 +77,12 @@ class RunPartsTest {
                 new StoredNights(folder, unreachable() + "volumes: true\nschedule: {retryUnreachable: 3s}\n")) {
             Backup backup = stored.backUp(0);
 
-            Nightly.Result result = run(
-                    stored.cluster(), new Nightly.Rest(Optional.of(backup.id().toString()), false, false));
+            ScheduledRun.Result result = run(
+                    stored.cluster(),
+                    new ScheduledRun.Rest(Optional.of(backup.id().toString()), false, false));
 
             assertThat(notes).contains("trying-again");
-            assertThat(Objects.requireNonNull(result.parts().get(Nightly.Part.VOLUMES))
+            assertThat(Objects.requireNonNull(result.parts().get(ScheduledRun.Part.VOLUMES))
                             .exitCode())
                     .isEqualTo(ExitCode.FAILED);
             assertThat(stored.catalog().runs(Optional.empty())).hasSize(1);
@@ -126,7 +127,7 @@ class RunPartsTest {
             Files.writeString(locks.resolve("jangada-cais.lock"), "1 running");
 
             for (int night = 0; night < 2; night++) {
-                var _ = new Nightly(stored.cluster(), Locale.ENGLISH, Optional.empty()).run(listener);
+                var _ = new ScheduledRun(stored.cluster(), Locale.ENGLISH, Optional.empty()).run(listener);
             }
 
             assertThat(notes).containsOnlyOnce("run-unfinished");
@@ -182,7 +183,7 @@ class RunPartsTest {
             Files.writeString(locks.resolve("jangada-cais@drill.lock"), "1 running");
 
             for (int night = 0; night < 2; night++) {
-                var _ = run(stored.cluster(), new Nightly.Rest(Optional.empty(), true, false));
+                var _ = run(stored.cluster(), new ScheduledRun.Rest(Optional.empty(), true, false));
             }
 
             var store = new EvidenceStore(stored.repository());

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param locale the language of notifications and of the messages in status files
  * @param systemd the systemd instance that started the run; empty if a user waits for it
  */
-public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
+public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> systemd) {
 
     /** The parts of a run, in order. Each has its own lock, time limit and status file. */
     public enum Part {
@@ -106,7 +106,7 @@ public record Nightly(Cluster cluster, Locale locale, Optional<Scope> systemd) {
             boolean isHeld = status.flatMap(ClusterStatus::backups)
                     .filter(backups -> backups.holds().stream().anyMatch(Hold::needsAttention))
                     .isPresent();
-            return Nightly.exitCode(Stream.concat(
+            return ScheduledRun.exitCode(Stream.concat(
                             Stream.concat(parts.values().stream(), copies.values().stream())
                                     .map(RunStatus::exitCode),
                             Stream.of(isHeld ? ExitCode.INCOMPLETE : ExitCode.DONE))
