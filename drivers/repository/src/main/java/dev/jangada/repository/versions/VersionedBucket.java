@@ -94,7 +94,7 @@ public final class VersionedBucket {
                 .forEach(part -> renewer.lockAll(part.bucket, part.documents, locksDeleted));
         Stream.of(FileKind.RECORD, FileKind.VOLUME_RECORD)
                 .forEach(kind -> renewer.lockAll(bucket, kind, documents, locksDeleted, _ -> {}));
-renewer.requireCompliance(bucket.location());
+        renewer.requireCompliance(bucket.location());
         return renewer.result()
                 .orElseThrow(() -> new Problem(
                         ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), Handle.CONFIG));

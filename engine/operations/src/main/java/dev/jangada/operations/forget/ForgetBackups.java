@@ -139,7 +139,7 @@ public final class ForgetBackups {
      * @throws Problem if snapshots have vanished, there are neither IDs nor rules, an ID is unknown, a named backup must stay, or the index must be repaired to tell what recorded moments need
      */
     public static ForgetBackups plan(Cluster cluster, Repository repository, Request request) {
-CopyIdentity.require(cluster, repository);
+        CopyIdentity.require(cluster, repository);
         try (var _ = repository.listingTwice()) {
             // What has vanished may need the backups and volume data that would be removed.
             var complete = new LinkedHashMap<RecordOfSnapshots, Set<Id>>();

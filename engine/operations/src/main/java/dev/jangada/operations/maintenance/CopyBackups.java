@@ -5,11 +5,15 @@ import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.protection.CopyLag;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.catalog.DataKind;
 import dev.jangada.operations.catalog.ExpiredData;
+import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.copy.CopiedSnapshot;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -109,6 +114,19 @@ public final class CopyBackups {
             return Stream.concat(one.stream(), other.stream()).toList();
         }
 
+        private Result withLosses(Optional<Problem> inSource, Optional<Problem> inTarget) {
+            return new Result(
+                    cluster,
+                    clusters,
+                    backups,
+                    volumes,
+                    changes,
+                    lag,
+                    both(inSource.stream().toList(), lost),
+                    both(skipped, inTarget.stream().toList()),
+                    warnings);
+        }
+
         private Result withWarnings(List<Problem> all) {
             return new Result(cluster, clusters, backups, volumes, changes, lag, lost, skipped, all);
         }
@@ -161,6 +179,10 @@ public final class CopyBackups {
             throw problem;
         }
         try {
+            // Asked first, because a copy that fills the gaps must not hide that somebody deletes there.
+            Optional<LocalizedMessage> vanished = target.name()
+                    .flatMap(_ ->
+                            new RecordedSnapshots(cluster, opened).vanished().list());
             ExpiredData expired = isAll && target.name().isPresent() ? ExpiredData.in(opened) : ExpiredData.NONE;
             Result result = transfer(new Transfer(catalog, opened, whose, wanted, isAll, expired, listener));
             for (String name : whose.isPresent() ? formerNames(catalog, wanted) : List.<String>of()) {
@@ -176,6 +198,11 @@ public final class CopyBackups {
                 warnings.addAll(new CheckRepository(cluster, source).reassess(suspects));
             }
             warnings.addAll(new CheckRepository(cluster, opened).reassess());
+            if (isAll) {
+                result = result.withLosses(
+                        new RecordedSnapshots(cluster, source).problem(),
+                        target.name().flatMap(name -> lossesOf(opened, name, vanished)));
+            }
             warnings.addAll(record.ended(result));
             return result.withWarnings(warnings);
         } catch (Problem problem) {
@@ -184,6 +211,30 @@ public final class CopyBackups {
         } finally {
             close(opened);
         }
+    }
+
+    /**
+     * What is wrong with a copy in the settings after its update.
+     *
+     * @param before what had vanished from it before the update
+     */
+    private Optional<Problem> lossesOf(Repository copy, String name, Optional<LocalizedMessage> before) {
+        Function<String[], String> command =
+                words -> new CopyAdvice(cluster.user().settings())
+                        .command(Stream.concat(Stream.of(words).skip(1), Stream.of("-r", name))
+                                .toArray(String[]::new));
+        return before.map(list -> new RecordedSnapshots(cluster, copy)
+                        .vanished()
+                        .problem(command)
+                        .orElseGet(() -> new Problem(ExitCode.INCOMPLETE, UpkeepMessage.COPIED_AGAIN, name, list)))
+                .or(() -> OpenDamage.read(copy)
+                        .existing(copy.snapshots().ids())
+                        .of(cluster.name())
+                        .problem()
+                        .map(_ -> new Problem(
+                                ExitCode.INCOMPLETE, UpkeepMessage.COPY_HAS_DAMAGE, name, command.apply(new String[] {
+                                    "jangada", "repository", "check"
+                                }))));
     }
 
     private static Result transfer(Transfer transfer) {

@@ -7,6 +7,8 @@ enum UpkeepMessage implements Message {
     SCRUB_NOT_RECORDED,
     SCRUB_BEHIND,
     COPY_DAMAGED,
+    COPIED_AGAIN,
+    COPY_HAS_DAMAGE,
     VOLUME_NOT_COPIED,
     RUN_NOT_COPIED,
     AUDIT_RECORD_NOT_COPIED,

@@ -20,6 +20,7 @@ import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.RetryPolicy;
 import dev.jangada.repository.backend.RetryingBackend;
 import dev.jangada.repository.backend.Versions;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ record SetupRepository(boolean exists, Optional<String> passphrase, List<String>
                 return opened(ofCopy, shared);
             }
         } catch (Problem problem) {
-            if (!problem.code().equals("wrong-passphrase")) {
+            if (!problem.is(RepositoryMessage.WRONG_PASSPHRASE)) {
                 throw problem;
             }
         }

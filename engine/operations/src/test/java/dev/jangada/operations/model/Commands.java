@@ -9,10 +9,11 @@ import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.CopyBackups;
 import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.MigrateRepository;
+import dev.jangada.operations.maintenance.ProtectRepository;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.record.SwitchRecorder;
-import dev.jangada.operations.schedule.Nightly;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
@@ -20,6 +21,7 @@ import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
+import dev.jangada.repository.versions.Renewal;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,8 +31,8 @@ import java.util.function.Predicate;
 final class Commands {
     private Commands() {}
 
-    static Nightly.Result scheduleRun(Cluster cluster) {
-        return new Nightly(cluster, Locale.ENGLISH, Optional.empty()).run(Nightly.Listener.NONE);
+    static ScheduledRun.Result scheduleRun(Cluster cluster) {
+        return new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty()).run(ScheduledRun.Listener.NONE);
     }
 
     static boolean create(Cluster cluster, CreateBackup.Request request) {
