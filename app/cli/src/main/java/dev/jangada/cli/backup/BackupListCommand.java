@@ -66,6 +66,7 @@ final class BackupListCommand implements Callable<Integer> {
             Optional<String> whose = allClusters ? Optional.empty() : backups.clusterName();
             BackupListing listing = backups.list(whose);
             listing.damaged().forEach(terminal::warn);
+            listing.vanished().problem(backups.cluster().hints()::command).ifPresent(terminal::warn);
             if (output.isJson()) {
                 json(backups, listing);
             } else if (listing.backups().isEmpty()) {

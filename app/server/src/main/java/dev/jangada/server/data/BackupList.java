@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param backups the newest first
  * @param evidence what was done with backups, also with those that were removed since, the oldest first
  * @param damaged how many snapshot documents cannot be read, each of which may be a backup
+ * @param vanished how many backups are gone although Jangada has not removed them
  * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
  * @param holds the last good copies that retention keeps
  */
@@ -28,6 +29,7 @@ public record BackupList(
         List<ListedBackup> backups,
         List<EvidenceEntry> evidence,
         int damaged,
+        int vanished,
         Optional<ClusterChange> clusterChange,
         List<Hold> holds) {
 
@@ -56,6 +58,7 @@ public record BackupList(
                 listed,
                 index.entries(),
                 listing.damaged().size(),
+                listing.vanished().backups().size(),
                 listing.clusterChange(),
                 listing.holds(cluster));
     }

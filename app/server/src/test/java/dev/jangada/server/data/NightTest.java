@@ -90,7 +90,7 @@ class NightTest {
                         .reversed())
                 .toList();
         return Night.of(
-                new BackupList("here", newestFirst, evidence, 0, Optional.empty(), List.of()),
+                new BackupList("here", newestFirst, evidence, 0, 0, Optional.empty(), List.of()),
                 RECIFE,
                 TODAY,
                 Settings.DEFAULT.schedule(),
@@ -159,10 +159,11 @@ class NightTest {
         var whole = backup(TODAY.minusDays(2), BackupState.VERIFIED, Backup.COMPLETE);
         var partial = backup(TODAY.minusDays(1), BackupState.PARTIAL, Backup.INCOMPLETE);
         var limited = backup(TODAY, BackupState.VERIFIED, Backup.COMPLETE, "jangada-part=0123456789abcdef");
-        assertThat(new BackupList("here", List.of(limited, partial, whole), List.of(), 0, Optional.empty(), List.of())
+        assertThat(new BackupList(
+                                "here", List.of(limited, partial, whole), List.of(), 0, 0, Optional.empty(), List.of())
                         .latest())
                 .hasValue(whole.backup());
-        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, Optional.empty(), List.of())
+        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, 0, Optional.empty(), List.of())
                         .latest())
                 .hasValue(limited.backup());
     }
@@ -203,6 +204,7 @@ class NightTest {
                 "here",
                 List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)),
                 List.of(),
+                0,
                 0,
                 Optional.empty(),
                 List.of());

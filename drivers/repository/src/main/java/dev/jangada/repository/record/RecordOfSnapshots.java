@@ -69,6 +69,11 @@ public final class RecordOfSnapshots {
         }
     }
 
+    /** The {@link #losses}, if a reader has come across one. Otherwise it makes no request. */
+    public SnapshotLosses lossesIfMissed() {
+        return missed.isEmpty() ? SnapshotLosses.NONE : losses();
+    }
+
     /** Compares the record with the storage. If they agree, that takes a listing of each. */
     public SnapshotLosses losses() {
         return record.map(files -> compare(files).losses()).orElse(SnapshotLosses.NONE);

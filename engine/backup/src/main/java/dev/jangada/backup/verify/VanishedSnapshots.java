@@ -36,6 +36,11 @@ public record VanishedSnapshots(
                 location, outer, names.stream().filter(name -> !name.isEmpty()).toList(), names.contains(""));
     }
 
+    /** The losses outside the volume data, if listing the snapshots of an open repository has come across any. */
+    public static VanishedSnapshots noticedIn(Repository repository) {
+        return new VanishedSnapshots(repository.location(), repository.record().lossesIfMissed(), List.of(), false);
+    }
+
     public boolean isEmpty() {
         return outer.isEmpty() && volumes.isEmpty() && !isVolumeRecordLost;
     }

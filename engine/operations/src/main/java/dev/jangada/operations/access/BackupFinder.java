@@ -65,7 +65,16 @@ public record BackupFinder(UserSetup user, Optional<String> cluster) {
      */
     public Backup find(Backups backups, String id, boolean allClusters) {
         Optional<String> whose = id.equals(Backups.LATEST) && !allClusters ? clusterIn(backups) : Optional.empty();
-        return backups.find(id, whose, user.notices()::warn);
+        try {
+            return backups.find(id, whose, user.notices()::warn);
+        } finally {
+            // The backup that the user wants may be among them.
+            VanishedSnapshots vanished = VanishedSnapshots.noticedIn(backups.repository());
+            if (!vanished.backups().isEmpty()) {
+                vanished.problem(words -> new CopyAdvice(user.settings()).commandIn(vanished.location(), words))
+                        .ifPresent(user.notices()::warn);
+            }
+        }
     }
 
     /**

@@ -50,6 +50,12 @@ public record CopyAdvice(UserSettings settings) {
         return copies.stream().map(CopySettings::name).collect(Collectors.joining(", "));
     }
 
+    /** A command, with its program, for the repository with a name or location. */
+    public String commandIn(String repository, String... words) {
+        return command(Stream.concat(Stream.of(words).skip(1), Stream.of("-r", repository))
+                .toArray(String[]::new));
+    }
+
     /** A command with the options that lead to the same settings, but none for a repository. */
     public String command(String... arguments) {
         var words = new ArrayList<>(List.of("jangada"));

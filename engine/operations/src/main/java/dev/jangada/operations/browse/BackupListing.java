@@ -61,6 +61,11 @@ public final class BackupListing {
         return catalog.damaged();
     }
 
+    /** What is missing from the list although Jangada has not removed it. */
+    public VanishedSnapshots vanished() {
+        return VanishedSnapshots.noticedIn(catalog.repository());
+    }
+
     /** The names of all clusters that have backups in the repository, sorted. */
     public List<String> clusters() {
         return catalog.backups(Optional.empty()).stream()

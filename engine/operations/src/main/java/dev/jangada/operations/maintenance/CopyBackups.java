@@ -220,9 +220,7 @@ public final class CopyBackups {
      */
     private Optional<Problem> lossesOf(Repository copy, String name, Optional<LocalizedMessage> before) {
         Function<String[], String> command =
-                words -> new CopyAdvice(cluster.user().settings())
-                        .command(Stream.concat(Stream.of(words).skip(1), Stream.of("-r", name))
-                                .toArray(String[]::new));
+                words -> new CopyAdvice(cluster.user().settings()).commandIn(name, words);
         return before.map(list -> new RecordedSnapshots(cluster, copy)
                         .vanished()
                         .problem(command)

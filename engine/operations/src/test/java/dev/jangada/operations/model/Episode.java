@@ -3,6 +3,8 @@ package dev.jangada.operations.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.operations.backup.CreateBackup;
@@ -38,6 +40,7 @@ record Episode(String name, Consumer<Simulation> story) {
         all.add(new Episode("EXCLUDED_PATHS", Episode::excludedPaths));
         all.add(new Episode("MACHINE_OFF", Episode::machineOff));
         all.add(new Episode("COPIES", Episode::copies));
+        all.add(new Episode("COPY_IS_FIRST", Episode::copyIsFirst));
         all.add(new Episode("MIGRATION", Episode::migration));
         all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
         return all;
@@ -229,6 +232,30 @@ record Episode(String name, Consumer<Simulation> story) {
             life.nights(2);
         }
         Action.COPY.run(life);
+    }
+
+    /** A copy with tighter rules is the first repository under another address. */
+    private static void copyIsFirst(Simulation life) {
+        String address = life.machine.folder.resolve("mounted").toString();
+        life.machine.copyDisks.put(address, life.machine.disk);
+        Supplier<String> others = life.choices.copies;
+        life.choices.copies = () -> Stream.of(
+                        others.get(),
+                        "{name: %s-nas, url: %s, retention: {keepLast: 1, keepChanges: 1d}}"
+                                .formatted(CopyModel.NAME, address))
+                .filter(copy -> !copy.isEmpty())
+                .collect(Collectors.joining(", "));
+        int keepLast = life.choices.keepLast;
+        life.choices.keepLast = 5;
+        life.isCopyFailing = true;
+        life.hasKills = false;
+        life.nights(2);
+        assertThat(life.alarms.status().protection().layers(State.FAILING))
+                .as("guarantee 3: the first repository is no copy of itself")
+                .containsExactly(Layer.SECOND_COPY);
+        life.isCopyFailing = false;
+        life.choices.keepLast = keepLast;
+        life.choices.copies = others;
     }
 
     /** The volume data gets a key of its own in attempts that are killed later and later. The second repository keeps the shared key. */

@@ -137,7 +137,9 @@ record BackupsPage(ClusterData data) implements PageHandler {
     }
 
     private static Html damaged(BackupList list) {
-        return when(list.damaged() != 0, p(Mark.BAD.with(text(BackupsMessage.DOCUMENTS_DAMAGED, list.damaged()))));
+        return Html.all(
+                when(list.damaged() != 0, p(Mark.BAD.with(text(BackupsMessage.DOCUMENTS_DAMAGED, list.damaged())))),
+                when(list.vanished() != 0, p(Mark.BAD.with(text(BackupsMessage.BACKUPS_VANISHED, list.vanished())))));
     }
 
     private Html repository(LocaleFormat format, BackupList list) {
