@@ -1,15 +1,19 @@
 # Alerts about the backups of Kubernetes clusters. The metrics come from "jangada serve" (/metrics), or from the file that scheduled runs
-# write for the node exporter (metrics.textfile); the alerts about restores, the repository and findings need the first. Change the times to those of your schedule.
+# write for the node exporter (metrics.textfile); the alerts about restores, the repository and findings need the first.
 groups:
   - name: jangada
     rules:
       - alert: JangadaBackupTooOld
-        expr: time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="create"}) > 26 * 3600
+        # Without the limit from the settings, that of a daily schedule applies.
+        expr: >-
+          time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="create"}) > max by (cluster) (jangada_backup_max_age_seconds)
+          or (time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="create"}) > 26 * 3600
+          unless max by (cluster) (jangada_backup_max_age_seconds))
         for: 10m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.cluster }} has no good backup of the last 26 hours'
+          summary: '{{ $labels.cluster }} has no recent good backup'
           description: >-
             {{ if gt $value 1e9 }}There is no complete backup at all.{{ else }}The newest complete backup was made
             {{ $value | humanizeDuration }} ago.{{ end }}
@@ -26,7 +30,9 @@ groups:
             It lacks {{ $value }} kinds of objects. See which, and why, with "jangada backup list" and "jangada backup show ID".
 
       - alert: JangadaBackupNotVerified
-        expr: time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="verify"}) > 8 * 86400
+        expr: >-
+          time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="verify"}) > 8 * 86400
+          unless time() - max by (cluster) (jangada_step_last_success_timestamp_seconds{step="verify"}) <= max by (cluster) (jangada_backup_max_age_seconds)
         for: 1h
         labels:
           severity: warning

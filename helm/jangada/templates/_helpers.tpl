@@ -47,6 +47,9 @@ jangada.dev/cluster: {{ . | quote }}
 {{- if and $cluster.recorder (not (or (dig "cluster" "etcd" "" $settings) (dig "cluster" "inventory" "" $settings) $settings.hosts)) }}
 {{- fail (printf "The recorder of %s needs access to etcd. Set settings.cluster.etcd." .name) }}
 {{- end }}
+{{- with include "jangada.calendar" (dict "cron" ($cluster.schedule | default "") "zone" .root.Values.timeZone) }}
+{{- $_ := set $defaults.schedule "calendar" . }}
+{{- end }}
 {{- $settings = mergeOverwrite $defaults $settings }}
 {{- include "jangada.dropNulls" $settings }}
 {{- include "jangada.chooseTransport" (dict "settings" $settings "root" .root) }}
@@ -114,6 +117,35 @@ jangada.dev/cluster: {{ . | quote }}
 {{- define "jangada.schedule" -}}
 {{- $minute := mod (int64 (printf "0x%s" (sha256sum . | trunc 8))) 360 }}
 {{- mod $minute 60 }} {{ index (list 22 23 0 3 4 5) (div $minute 60) }} * * *
+{{- end }}
+
+{{/*
+The calendar event for a cron expression that is not daily, from which the permitted age of a backup follows. Takes cron and zone.
+Empty if it has none: cron starts on a day that matches either of its two day fields, and systemd only if both match.
+*/}}
+{{- define "jangada.calendar" -}}
+{{- $cron := get (dict "@weekly" "0 0 * * 0" "@monthly" "0 0 1 * *" "@yearly" "0 0 1 1 *" "@annually" "0 0 1 1 *") .cron | default .cron | lower | replace "?" "*" }}
+{{- $days := list "Sun" "Mon" "Tue" "Wed" "Thu" "Fri" "Sat" }}
+{{- range $number, $name := $days }}{{ $cron = replace (lower $name) (toString $number) $cron }}{{ end }}
+{{- range $index, $name := list "jan" "feb" "mar" "apr" "may" "jun" "jul" "aug" "sep" "oct" "nov" "dec" }}{{ $cron = replace $name (toString (add1 $index)) $cron }}{{ end }}
+{{- $fields := regexSplit " +" (trim $cron) -1 }}
+{{- if and (eq (len $fields) 5) (regexMatch "^[-0-9*,/ ]+$" $cron) (regexMatch "^(UTC|[A-Z][A-Za-z_]+(/[A-Za-z0-9_+-]+)+)$" .zone) }}
+{{- $weekdays := list }}
+{{- if regexMatch "^[0-6](-[0-6])?(,[0-6](-[0-6])?)*$" (last $fields) }}
+{{- range splitList "," (last $fields) }}
+{{- $ends := splitList "-" . }}
+{{- range untilStep (atoi (first $ends)) (int (add1 (atoi (last $ends)))) 1 }}{{ $weekdays = append $weekdays (index $days .) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $values := list }}
+{{- range $index, $first := list "0/" "0/" "1/" "1/" }}{{ $values = append $values (index $fields $index | replace "*/" $first | replace "-" "..") }}{{ end }}
+{{- $rest := printf "*-%s-%s %s:%s %s" (index $values 3) (index $values 2) (index $values 1) (index $values 0) .zone }}
+{{- if and $weekdays (eq (index $fields 2) "*") }}
+{{- join "," $weekdays }} {{ $rest }}
+{{- else if and (eq (last $fields) "*") (not (hasPrefix "*-*-* " $rest)) }}
+{{- $rest }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/*

@@ -299,6 +299,25 @@ final class ChartTest {
                 .containsOnlyOnce("expectRecorder: " + setting);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            30 4 * * 1-5     | Mon,Tue,Wed,Thu,Fri *-*-* 4:30 Etc/UTC
+            0 */6 * * SUN,wed | Sun,Wed *-*-* 0/6:0 Etc/UTC
+            0 3 */2 * *      | *-*-1/2 3:0 Etc/UTC
+            @monthly         | *-*-1 0:0 Etc/UTC
+            30 4 * * *       |
+            30 4 1 * 1       |
+            """)
+    void theRunsKnowAScheduleThatIsNotDaily(String cron, @Nullable String calendar) throws IOException {
+        String manifests = helm.withChart(
+                        VALUES.replace("stateClaim: north-state", "schedule: \"" + cron + "\""), "template", "fleet")
+                .orFail();
+
+        assertThat(manifests.replace("'", "").lines().map(String::strip).filter(line -> line.startsWith("calendar: ")))
+                .containsExactlyElementsOf(
+                        Stream.ofNullable(calendar).map("calendar: "::concat).toList());
+    }
+
     @Test
     void releasesWithLongSimilarNamesDoNotCollide() throws IOException {
         for (String region : List.of("eu", "us")) {

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,6 +62,11 @@ public record Notification(
         return new Notification(id, cluster, topic, isProblem, time, title, text, next);
     }
 
+    /** This notification with another verdict in its title than that of its topic. */
+    public Notification withVerdict(String verdict) {
+        return new Notification(id, cluster, topic, isProblem, time, cluster + ": " + verdict, text, command);
+    }
+
     /** The time and the text. */
     public String details() {
         return (TIME.format(time) + "\n" + text).strip();
@@ -101,10 +105,7 @@ public record Notification(
         return new Notification(
                 json.required("id").asText(),
                 json.required("cluster").asText(),
-                Arrays.stream(Topic.values())
-                        .filter(known -> known.code().equals(topic))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("unknown topic " + topic)),
+                Topic.of(topic).orElseThrow(() -> new IllegalArgumentException("unknown topic " + topic)),
                 json.required("state").asText().equals("problem"),
                 Instant.parse(json.required("time").asText()),
                 json.required("title").asText(),

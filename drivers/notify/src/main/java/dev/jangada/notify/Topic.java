@@ -1,6 +1,8 @@
 package dev.jangada.notify;
 
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a notification is about. Each topic has a state of its own. */
 public enum Topic {
@@ -36,6 +38,11 @@ public enum Topic {
         this.code = code;
         this.problem = problem;
         this.ok = ok;
+    }
+
+    /** The topic with a code; empty for that of a newer version. */
+    public static Optional<Topic> of(String code) {
+        return Stream.of(values()).filter(topic -> topic.code.equals(code)).findFirst();
     }
 
     /** The stable name in JSON. */

@@ -7,8 +7,11 @@ import dev.jangada.settings.messages.Mistakes;
 import dev.jangada.settings.messages.SettingsMessage;
 import dev.jangada.settings.table.KeepWithin;
 import dev.jangada.settings.table.Setting;
+import dev.jangada.settings.table.TimeSpans;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +88,7 @@ public final class ParsedSettings {
                     SettingsMessage.CALENDAR_SKIPPED,
                     calendar.value());
         }
+        checkMaxAge(here.instant(), warnings);
         Stream.concat(Stream.of(values), values.items(Setting.COPIES).stream())
                 .forEach(section -> section.all().forEach((setting, given) -> {
                     if (given.value() instanceof KeepWithin age && age.looksLikeMinutes()) {
@@ -96,6 +100,31 @@ public final class ParsedSettings {
                     }
                 }));
         return warnings.inOrder();
+    }
+
+    private void checkMaxAge(Instant now, Mistakes warnings) {
+        ScheduleSettings schedule = validPart().schedule();
+        // The backups that a machine only copies follow the calendar of another.
+        if (schedule.copyOnly()) {
+            return;
+        }
+        Optional<Duration> interval = schedule.event().flatMap(event -> event.longestInterval(now));
+        if (schedule.maxAge().isPresent()) {
+            interval.filter(longest -> longest.compareTo(schedule.maxAge().get()) >= 0)
+                    .ifPresent(longest -> warnings.add(
+                            values.line(Setting.SCHEDULE_MAX_AGE).orElseThrow(),
+                            Setting.SCHEDULE_MAX_AGE.key(),
+                            SettingsMessage.MAX_AGE_TOO_SHORT,
+                            schedule.calendar(),
+                            TimeSpans.text(longest)));
+        } else if (interval.isEmpty()) {
+            warnings.add(
+                    values.line(Setting.SCHEDULE_CALENDAR).orElseThrow(),
+                    Setting.SCHEDULE_CALENDAR.key(),
+                    SettingsMessage.CALENDAR_WITHOUT_INTERVAL,
+                    schedule.calendar(),
+                    TimeSpans.text(schedule.longestMaxAge(now)));
+        }
     }
 
     /** Problems that other modules have found in values, as mistakes with their lines. */

@@ -1,7 +1,11 @@
 package dev.jangada.settings;
 
 import dev.jangada.settings.table.Cadence;
+import dev.jangada.settings.table.Setting;
+import dev.jangada.settings.table.TimeSpans;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Optional;
 
 /**
@@ -9,7 +13,7 @@ import java.util.Optional;
  *
  * @param calendar when a run starts: a systemd calendar event
  * @param randomDelay the longest random delay of the start
- * @param maxAge the age at which the last good backup is too old
+ * @param maxAge the age at which the last good backup is too old; empty if that follows from the calendar
  * @param verify how often the new backup is verified
  * @param forget how often the rules of {@link RetentionSettings} are applied
  * @param prune how often the space of forgotten backups is freed
@@ -23,7 +27,7 @@ import java.util.Optional;
 public record ScheduleSettings(
         String calendar,
         Duration randomDelay,
-        Duration maxAge,
+        Optional<Duration> maxAge,
         Cadence verify,
         Cadence forget,
         Cadence prune,
@@ -31,4 +35,51 @@ public record ScheduleSettings(
         Optional<Duration> retryUnreachable,
         Duration timeout,
         Optional<Boolean> expectsRecorder,
-        boolean copyOnly) {}
+        boolean copyOnly) {
+
+    /** The permitted age with a daily calendar, which is also the least one. */
+    private static final Duration DAILY_MAX_AGE =
+            TimeSpans.parse(Setting.SCHEDULE_MAX_AGE.defaultValue().orElseThrow());
+
+    /** How long after its start a run may take to store its backup. */
+    private static final Duration GRACE = DAILY_MAX_AGE.minusDays(1);
+
+    /** A backup that is dated this long before a start belongs to it, because clocks differ. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+
+    /**
+     * How old a backup from some time may become: until the next run should have replaced it. So a weekend without runs is fine, and a
+     * missed Tuesday is noticed on Tuesday. A calendar without a next start counts as daily, because an early alarm is better than none.
+     */
+    public Duration maxAgeOf(Instant backup) {
+        return maxAge.orElseGet(() -> permitted(event().filter(event -> !event.isDaily())
+                .flatMap(event -> event.next(backup.plus(MAX_CLOCK_SKEW)))
+                .map(next -> Duration.between(backup, next))));
+    }
+
+    /** The highest {@link #maxAgeOf} of the scheduled backups that follow a time. */
+    public Duration longestMaxAge(Instant now) {
+        return maxAge.orElseGet(() ->
+                permitted(event().filter(event -> !event.isDaily()).flatMap(event -> event.longestInterval(now))));
+    }
+
+    private Duration permitted(Optional<Duration> untilNextRun) {
+        Duration delay = randomDelay.compareTo(GRACE.dividedBy(2)) > 0 ? randomDelay : Duration.ZERO;
+        return untilNextRun
+                .map(interval -> interval.plus(GRACE).plus(delay))
+                .filter(age -> age.compareTo(DAILY_MAX_AGE) > 0)
+                .orElse(DAILY_MAX_AGE);
+    }
+
+    /** Whether a run starts in a period. A calendar that cannot be read counts as daily. */
+    public boolean startsBetween(Instant begin, Instant end) {
+        return event().flatMap(event -> event.next(begin.minusSeconds(1)))
+                .map(end::isAfter)
+                .orElse(true);
+    }
+
+    /** As for systemd, a calendar without a time zone has that of this machine. */
+    Optional<CalendarEvent> event() {
+        return CalendarEvent.parse(calendar, ZoneId.systemDefault());
+    }
+}

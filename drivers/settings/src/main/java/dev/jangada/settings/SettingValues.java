@@ -230,7 +230,7 @@ final class SettingValues {
         return new ScheduleSettings(
                 text(SCHEDULE_CALENDAR).orElse(fallback(SCHEDULE_CALENDAR)),
                 span(SCHEDULE_RANDOM_DELAY),
-                span(SCHEDULE_MAX_AGE),
+                as(SCHEDULE_MAX_AGE, Duration.class),
                 cadence(SCHEDULE_VERIFY),
                 cadence(SCHEDULE_FORGET),
                 cadence(SCHEDULE_PRUNE),

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.Period;
 import java.util.Collections;
 import java.util.List;
@@ -111,7 +112,7 @@ class SettingsFileTest {
                 .isEqualTo(new ScheduleSettings(
                         "daily",
                         Duration.ofMinutes(5),
-                        Duration.ofDays(2),
+                        Optional.of(Duration.ofDays(2)),
                         Cadence.parse("7d"),
                         Cadence.ALWAYS,
                         Cadence.NEVER,
@@ -172,7 +173,7 @@ class SettingsFileTest {
     @CsvSource({"''", "'# nothing\n'", "'cluster:\nretention:\n'", "'cluster: {etcd: ~}'"})
     void whatSaysNothingIsTheUsual(String text) throws IOException {
         assertThat(read(text).settings()).isEqualTo(Settings.DEFAULT);
-        assertThat(Settings.DEFAULT.schedule().maxAge()).isEqualTo(Duration.ofHours(26));
+        assertThat(Settings.DEFAULT.schedule().maxAgeOf(Instant.EPOCH)).isEqualTo(Duration.ofHours(26));
         assertThat(Settings.DEFAULT.retention().isEmpty()).isTrue();
         assertThat(Settings.DEFAULT.selection().isAll()).isTrue();
     }

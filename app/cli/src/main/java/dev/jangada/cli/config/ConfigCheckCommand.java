@@ -25,6 +25,7 @@ import dev.jangada.settings.table.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -141,6 +142,9 @@ final class ConfigCheckCommand implements Callable<Integer> {
         Arrays.stream(Setting.values())
                 .filter(setting -> !read.given().containsKey(setting) && !setting.isInList())
                 .forEach(setting -> setting.defaultValue().ifPresent(value -> defaults.put(setting, value)));
+        defaults.replace(
+                Setting.SCHEDULE_MAX_AGE,
+                read.validPart().schedule().longestMaxAge(Instant.now()).toHours() + "h");
         return defaults;
     }
 

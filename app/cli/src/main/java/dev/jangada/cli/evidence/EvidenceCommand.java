@@ -81,8 +81,7 @@ public final class EvidenceCommand implements Callable<Integer> {
             }
             BackupListing listing = stored.list(Optional.of(name));
             listing.damaged().forEach(jangada.terminal()::warn);
-            report = listing.month(
-                    name, wanted, jangada.globals().settings().schedule().maxAge(), clock);
+            report = listing.month(name, wanted, jangada.globals().settings().schedule()::maxAgeOf, clock);
         }
 
         switch (output) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.Overview;
-import dev.jangada.operations.fleet.StatusDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

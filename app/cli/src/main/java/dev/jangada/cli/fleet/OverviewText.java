@@ -10,7 +10,7 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.fleet.Overview;
-import dev.jangada.operations.fleet.StatusDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package dev.jangada.cli.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
-import dev.jangada.operations.fleet.RecorderDocument;
-import dev.jangada.operations.fleet.StatusDocument;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.operations.fleet.document.RecorderDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.repository.Repository;
 import java.io.IOException;
 import java.net.InetAddress;

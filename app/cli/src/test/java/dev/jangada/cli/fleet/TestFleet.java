@@ -13,7 +13,7 @@ import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.fleet.Fleet;
-import dev.jangada.operations.fleet.StatusDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;

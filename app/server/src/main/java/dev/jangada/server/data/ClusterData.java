@@ -1,5 +1,6 @@
 package dev.jangada.server.data;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.StatusRequest;
@@ -365,7 +366,9 @@ public final class ClusterData implements AutoCloseable {
     }
 
     private VolumeInventory readVolumes() {
-        return VolumeInventory.read(listing(), name, this::openCluster, recently(VolumeInventory.maxAge(settings())));
+        AgeLimit limit = VolumeInventory.maxAge(settings());
+        return VolumeInventory.read(
+                listing(), name, this::openCluster, time -> time.isBefore(recently(limit.of(time))));
     }
 
     /** The changes that a recorder has stored in the repository. */

@@ -88,7 +88,7 @@ public final class ClusterMetrics {
                 .ifPresent(recorder -> recorder(out, recorder)));
         status.ifPresent(known -> known.backups()
                 .flatMap(BackupStatus::volumes)
-                .filter(volumes -> volumes.isActive(known.at()) || volumes.isDamaged())
+                .filter(volumes -> volumes.isActive() || volumes.isDamaged())
                 .ifPresent(volumes -> VolumeMetrics.add(volumes, out)));
         status.flatMap(ClusterStatus::backups)
                 .map(BackupStatus::drills)

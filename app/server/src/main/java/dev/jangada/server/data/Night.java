@@ -78,7 +78,12 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
                 state = State.REMOVED;
             } else if (!date.isBefore(today)
                     || begin.filter(date::isAfter).isEmpty()
-                    || schedule.maxAge().compareTo(NIGHTLY) > 0) {
+                    || schedule.maxAge()
+                            .filter(age -> age.compareTo(NIGHTLY) > 0)
+                            .isPresent()
+                    || !schedule.startsBetween(
+                            date.atStartOfDay(zone).toInstant(),
+                            date.plusDays(1).atStartOfDay(zone).toInstant())) {
                 state = State.NONE;
             } else {
                 state = wouldBeKept(date, kept, list, zone, retention) ? State.MISSING : State.REMOVED;

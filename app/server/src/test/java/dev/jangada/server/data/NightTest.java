@@ -188,9 +188,9 @@ class NightTest {
     void whoBacksUpWeeklyMissesNoNight() {
         ScheduleSettings usual = Settings.DEFAULT.schedule();
         var weekly = new ScheduleSettings(
-                "weekly",
+                TODAY.getDayOfWeek().name().substring(0, 3) + " 04:30 America/Recife",
                 usual.randomDelay(),
-                Duration.ofDays(8),
+                Optional.empty(),
                 usual.verify(),
                 usual.forget(),
                 usual.prune(),

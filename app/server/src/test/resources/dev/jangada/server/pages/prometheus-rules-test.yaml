@@ -26,6 +26,26 @@ tests:
       - expr: ALERTS
         eval_time: 3h
 
+  # The limit follows from the calendar: a monthly backup is fine after 20 days, and one that is due every hour is not after three.
+  - interval: 5m
+    input_series:
+      - series: jangada_step_last_success_timestamp_seconds{cluster="monthly",step="create"}
+        values: -1728000x36
+      - series: jangada_step_last_success_timestamp_seconds{cluster="monthly",step="verify"}
+        values: -1728000x36
+      - series: jangada_backup_max_age_seconds{cluster="monthly"}
+        values: 2685600x36
+      - series: jangada_step_last_success_timestamp_seconds{cluster="hourly",step="create"}
+        values: 0x36
+      - series: jangada_backup_max_age_seconds{cluster="hourly"}
+        values: 7200x36
+    promql_expr_test:
+      - expr: count(ALERTS) by (alertname, cluster)
+        eval_time: 3h
+        exp_samples:
+          - labels: '{alertname="JangadaBackupTooOld",cluster="hourly"}'
+            value: 1
+
   # Nothing is.
   - interval: 5m
     input_series:
@@ -81,7 +101,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: bad, severity: critical}
             exp_annotations:
-              summary: bad has no good backup of the last 26 hours
+              summary: bad has no recent good backup
               description: >-
                 The newest complete backup was made 1d 3h 0m 0s ago. See why with "jangada schedule status", and make one with "jangada
                 backup create".

@@ -9,6 +9,7 @@ import dev.jangada.notify.Topic;
 import dev.jangada.notify.outbox.State.Open;
 import dev.jangada.notify.outbox.State.Unsent;
 import dev.jangada.problem.Problem;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class Outbox {
     private final List<String> targets;
     private final Locale locale;
     private final Clock clock;
+    private final Consumer<Problem> warnings;
 
     /**
      * An outbox, which reads nothing yet.
@@ -63,6 +65,7 @@ public final class Outbox {
         this.targets = List.copyOf(targets);
         this.locale = locale;
         this.clock = clock;
+        this.warnings = warnings;
     }
 
     /**
@@ -71,16 +74,109 @@ public final class Outbox {
      * @return whether a notification was queued
      */
     public boolean report(Topic topic, List<Check> checks) {
-        return (!checks.isEmpty() || !openSubjects(topic).isEmpty())
-                && file.update(state -> report(state, topic, checks));
+        return (!checks.isEmpty() || !open(topic).isEmpty())
+                && change(change -> {
+                    checks.forEach(check -> change.apply(topic, check));
+                    change.decide(problem -> problem.topic().equals(topic.code()));
+                    change.remind(List.of(topic), REMINDER_INTERVAL);
+                });
     }
 
-    /** The subjects of a topic that have a problem. */
-    public Set<String> openSubjects(Topic topic) {
+    /**
+     * Stores checks that were made together, so that only the causes among their problems are notified. Also decides about the problems that
+     * were {@link #defer deferred}, by any process.
+     *
+     * @return whether a notification was queued
+     */
+    public boolean report(Map<Topic, List<Check>> checks) {
+        return (checks.values().stream().anyMatch(some -> !some.isEmpty())
+                        || !file.peek().problems.isEmpty())
+                && change(change -> {
+                    checks.forEach((topic, some) -> some.forEach(check -> change.apply(topic, check)));
+                    change.decide(_ -> true);
+                    change.remind(checks.keySet(), REMINDER_INTERVAL);
+                });
+    }
+
+    /** Stores a problem whose cause the next {@link #report(Map)} may have. If this process is killed first, the next one notifies it. */
+    public void defer(Topic topic, Check failed) {
+        var _ = change(change -> change.apply(topic, failed));
+    }
+
+    private boolean change(Consumer<StateChange> work) {
+        return file.update(state -> {
+            var change = new StateChange(state, clock.instant());
+            work.accept(change);
+            List<StateChange.News> all = change.news(locale);
+            for (StateChange.News news : all) {
+                var notification =
+                        Notification.of(cluster, news.topic(), news.isProblem(), clock.instant(), locale, news.text());
+                queue(state, news.title().map(notification::withVerdict).orElse(notification));
+            }
+            return !all.isEmpty();
+        });
+    }
+
+    /** The problems of a topic, by their subjects. */
+    public Map<String, Check.Finding> open(Topic topic) {
         return file.peek().problems.stream()
                 .filter(problem -> problem.topic().equals(topic.code()))
-                .map(Open::subject)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(Open::subject, Open::finding, (one, _) -> one, TreeMap::new));
+    }
+
+    /**
+     * The settings that give a cluster its name.
+     *
+     * @param repository identifies its repository, and contains no secret
+     */
+    public record Owner(String cluster, Path settings, String repository) {
+
+        /** In a fleet, the name is that of the directory, so the settings move with it. */
+        private boolean wasCalled(Owner former) {
+            return !former.cluster.equals(cluster)
+                    && former.repository.equals(repository)
+                    && (former.settings.equals(settings) || Files.notExists(former.settings));
+        }
+    }
+
+    /**
+     * Records whose outbox this is, and ends the alarms that the same cluster has under a former name, which nothing would check again.
+     *
+     * @param others the files of all outboxes of this user
+     */
+    public void claim(Owner owner, List<Path> others) {
+        var _ = file.update(state -> state.owner = Optional.of(owner));
+        for (Path path : others) {
+            var other = new StateFile(path, warnings);
+            State former = other.peek();
+            if (former.owner.filter(owner::wasCalled).isEmpty()) {
+                continue;
+            }
+            // In this order, a kill repeats the messages instead of losing them.
+            var _ = file.update(state -> {
+                former.unsent.forEach(entry -> addLimited(state.unsent, entry, MAX_UNSENT));
+                former.openTopics().stream()
+                        .flatMap(code -> Topic.of(code).stream())
+                        .forEach(topic -> queue(
+                                state,
+                                Notification.of(
+                                                former.owner.orElseThrow().cluster(),
+                                                topic,
+                                                false,
+                                                clock.instant(),
+                                                locale,
+                                                OutboxMessage.RENAMED_TEXT.in(locale))
+                                        .withVerdict(OutboxMessage.RENAMED.in(locale, cluster))));
+                return true;
+            });
+            var _ = other.update(state -> {
+                state.problems.clear();
+                state.unresolved.clear();
+                state.unsent.clear();
+                state.owner = Optional.empty();
+                return true;
+            });
+        }
     }
 
     /** The time of the oldest notification that a target lacks. Writes nothing. */
@@ -89,43 +185,6 @@ public final class Outbox {
                 .filter(entry -> !Collections.disjoint(entry.targets(), targets))
                 .map(entry -> entry.notification().time())
                 .findFirst();
-    }
-
-    private boolean report(State state, Topic topic, List<Check> checks) {
-        Instant now = clock.instant();
-
-        Map<String, Open> open = new TreeMap<>();
-        state.problems.stream()
-                .filter(problem -> problem.topic().equals(topic.code()))
-                .forEach(problem -> open.put(problem.subject(), problem));
-        Set<String> knownCodes =
-                open.values().stream().map(problem -> problem.finding().code()).collect(Collectors.toSet());
-        boolean isNews = false;
-        for (Check check : checks) {
-            Open known = open.remove(check.subject());
-            if (check.finding().isPresent()) {
-                Check.Finding finding = check.finding().get();
-                Instant notified = known == null ? now : known.notified();
-                isNews |= !knownCodes.contains(finding.code());
-                open.put(check.subject(), new Open(topic.code(), check.subject(), finding, now, notified));
-            }
-        }
-        isNews |= open.values().stream().anyMatch(problem -> hasPassed(REMINDER_INTERVAL, problem.notified()));
-        if (isNews) {
-            open.replaceAll((subject, one) -> new Open(one.topic(), subject, one.finding(), one.checked(), now));
-        }
-        state.problems.removeIf(problem -> problem.topic().equals(topic.code()));
-        state.problems.addAll(open.values());
-        boolean isResolved = open.isEmpty() && !knownCodes.isEmpty();
-        if (!isNews && !isResolved) {
-            return false;
-        }
-        String text = open.values().stream()
-                .map(problem -> problem.finding().text())
-                .distinct()
-                .collect(Collectors.joining("\n"));
-        queue(state, Notification.of(cluster, topic, isNews, now, locale, text));
-        return true;
     }
 
     /**

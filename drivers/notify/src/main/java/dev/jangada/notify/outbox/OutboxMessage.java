@@ -4,5 +4,9 @@ import dev.jangada.problem.Message;
 
 enum OutboxMessage implements Message {
     STATE_DAMAGED,
+    CONSEQUENCES,
+    CONSEQUENCES_REMAIN,
+    RENAMED,
+    RENAMED_TEXT,
     STATE_NOT_STORED
 }

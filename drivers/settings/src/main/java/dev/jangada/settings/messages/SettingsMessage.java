@@ -91,6 +91,8 @@ public enum SettingsMessage implements Message {
     CALENDAR_REFUSED,
     /** A time that does not exist in the night when summer time begins: file, line, key, value. */
     CALENDAR_SKIPPED,
+    CALENDAR_WITHOUT_INTERVAL,
+    MAX_AGE_TOO_SHORT,
     /** A file belongs to another user, as a part of a sentence: path, owner. */
     BELONGS_TO_OTHER,
     WRITABLE_BY_ALL,

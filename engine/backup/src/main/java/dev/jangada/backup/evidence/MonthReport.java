@@ -2,6 +2,7 @@ package dev.jangada.backup.evidence;
 
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.Evidence.Subject;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * @param until the end of the report: the end of the month, or now if that is earlier
  * @param backups the backups of the month, oldest first
  * @param events verifications, restores, test restores and drills in the month, oldest first, of any backup
- * @param maxAge how old the newest complete backup may be; empty if there is no such limit
+ * @param maxAge how old the newest complete backup may be, unless days without a run extend that; empty if there is no such limit
  * @param gaps the periods in which it was older
  * @param lastVerified the newest good verification before {@code until}, even in an earlier month
  * @param lastRestored the newest good restore before {@code until}, even in an earlier month
@@ -115,7 +116,7 @@ public record MonthReport(
             ZoneId zone,
             Collection<Backup> all,
             Collection<EvidenceEntry> evidence,
-            Optional<Duration> maxAge,
+            Optional<AgeLimit> maxAge,
             Instant now) {
         Instant begin = month.atDay(1).atStartOfDay(zone).toInstant();
         Instant end = month.plusMonths(1).atDay(1).atStartOfDay(zone).toInstant();
@@ -138,7 +139,11 @@ public record MonthReport(
                 index.entries().stream()
                         .filter(entry -> isIn(entry.begun(), begin, until))
                         .toList(),
-                maxAge,
+                maxAge.map(limit -> ofMonth.stream()
+                        .map(Line::time)
+                        .map(limit::of)
+                        .min(Duration::compareTo)
+                        .orElseGet(() -> limit.of(begin))),
                 maxAge.map(age -> gaps(withoutParts(lines, all), age, begin, until))
                         .orElse(List.of()),
                 upTo.lastGood(Kind.VERIFY, cluster),
@@ -192,7 +197,7 @@ public record MonthReport(
         return lines.stream().filter(line -> !parts.contains(line.id())).toList();
     }
 
-    private static List<Gap> gaps(List<Line> lines, Duration maxAge, Instant begin, Instant until) {
+    private static List<Gap> gaps(List<Line> lines, AgeLimit maxAge, Instant begin, Instant until) {
         var gaps = new ArrayList<Gap>();
         Optional<Instant> last = Optional.empty();
         for (Line line : lines) {
@@ -207,8 +212,8 @@ public record MonthReport(
         return List.copyOf(gaps);
     }
 
-    private static Optional<Gap> gap(Optional<Instant> last, Instant next, Duration maxAge, Instant begin) {
-        Instant tooOld = last.map(time -> time.plus(maxAge)).orElse(begin);
+    private static Optional<Gap> gap(Optional<Instant> last, Instant next, AgeLimit maxAge, Instant begin) {
+        Instant tooOld = last.map(time -> time.plus(maxAge.of(time))).orElse(begin);
         Instant from = tooOld.isBefore(begin) ? begin : tooOld;
         return from.isBefore(next) ? Optional.of(new Gap(last, from, next)) : Optional.empty();
     }

@@ -119,8 +119,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
      */
     public LocalizedMessage describe(Function<String[], String> commands) {
         String acceptCommand = releaseCommand(commands);
-        LocalizedMessage fixCause = LocalizedMessage.of(
-                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", "latest"}));
+        LocalizedMessage fixCause = fixCause(commands);
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
@@ -141,6 +140,25 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                 held.time(),
                 new ByteSize.Argument(held.bytes()),
                 next);
+    }
+
+    /** As {@link #describe}, if the held backup is damaged, so that a restore from it is no next step. */
+    public LocalizedMessage describeDamaged(Function<String[], String> commands) {
+        Copy held = copy.orElseThrow();
+        LocalizedMessage next = reason == HoldReason.UNREAD
+                ? fixCause(commands)
+                : LocalizedMessage.of(
+                        HoldMessage.OTHER_OR_ACCEPT,
+                        commands.apply(new String[] {"jangada", "backup", "list"}),
+                        releaseCommand(commands));
+        return reason == HoldReason.WRONG_CLOCK
+                ? describe(commands)
+                : LocalizedMessage.of(HoldMessage.WITH_DAMAGED_COPY, since, why(), held.source(), held.time(), next);
+    }
+
+    private static LocalizedMessage fixCause(Function<String[], String> commands) {
+        return LocalizedMessage.of(
+                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", "latest"}));
     }
 
     /** The command with which the user ends the hold. */

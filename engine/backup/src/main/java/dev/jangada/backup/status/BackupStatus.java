@@ -138,7 +138,8 @@ public record BackupStatus(
                 recorder,
                 recorderUnknown,
                 reader.volumes().of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
-                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, reader.drillMaxAge()),
+                DrillStatus.of(
+                        new EvidenceStore(repository), DrillHistory.of(evidence), all, reader.drillMaxAge(), now),
                 List.copyOf(open),
                 openDamage,
                 LockStatus.of(

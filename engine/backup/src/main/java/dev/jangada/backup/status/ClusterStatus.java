@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.schedule.Headroom;
 import dev.jangada.hosts.inventory.HostRole;
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
  * @param findings the problems found, worst first
  * @param protection what protects the cluster, by the same findings
  * @param checked the types of findings that would have been found. The absence of any other type means nothing
+ * @param maxAge the maximum age of the newest complete backup, if backups were checked
  */
 public record ClusterStatus(
         String cluster,
@@ -41,7 +43,8 @@ public record ClusterStatus(
         List<Headroom.Certificate> certificates,
         List<StatusFinding> findings,
         Protection protection,
-        Set<FindingType> checked) {
+        Set<FindingType> checked,
+        Optional<AgeLimit> maxAge) {
 
     /** A part of a status, which says nothing about the protection. */
     public ClusterStatus(
@@ -67,7 +70,8 @@ public record ClusterStatus(
                 certificates,
                 findings,
                 Protection.UNKNOWN,
-                Set.of());
+                Set.of(),
+                Optional.empty());
     }
 
     public ClusterStatus {
@@ -79,12 +83,36 @@ public record ClusterStatus(
     /** The same status with other findings. */
     public ClusterStatus withFindings(List<StatusFinding> others) {
         return new ClusterStatus(
-                cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, others, protection, checked);
+                cluster,
+                at,
+                api,
+                etcd,
+                eventsEtcd,
+                hosts,
+                backups,
+                missing,
+                certificates,
+                others,
+                protection,
+                checked,
+                maxAge);
     }
 
-    ClusterStatus judged(Protection table, Set<FindingType> types) {
+    ClusterStatus judged(Protection table, Set<FindingType> types, Optional<AgeLimit> limit) {
         return new ClusterStatus(
-                cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, findings, table, types);
+                cluster,
+                at,
+                api,
+                etcd,
+                eventsEtcd,
+                hosts,
+                backups,
+                missing,
+                certificates,
+                findings,
+                table,
+                types,
+                limit);
     }
 
     /** Whether there is a finding of a type. */

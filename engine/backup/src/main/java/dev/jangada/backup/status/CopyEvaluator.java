@@ -80,7 +80,7 @@ final class CopyEvaluator {
         Optional<Instant> waiting = backups.stream()
                 .filter(copied::isBefore)
                 .findFirst()
-                .filter(date -> date.plus(order.setup().copies().maxWait()).isBefore(now));
+                .filter(date -> order.setup().copies().maxWait().isExceeded(date, now));
         String again = command("backup", "copy", "--to", state.name());
         if (!state.isGood()) {
             Object reason = state.reason()

@@ -26,8 +26,12 @@ public final class DrillMetrics {
                         "jangada_restore_last_success_timestamp_seconds",
                         "When a restore, test restore or drill last succeeded; 0 for never.")
                 .sample(lastPassed(drills), "kind", Evidence.Kind.DRILL.word());
-        Path file = ScheduleOutput.metricsFile(textfile, "drill");
-        ScheduleOutput.writePublic(file, out.toString().getBytes(StandardCharsets.UTF_8));
+        ScheduleOutput.writePublic(file(textfile), out.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The file beside that of scheduled runs. */
+    public static Path file(Path textfile) {
+        return ScheduleOutput.metricsFile(textfile, "drill");
     }
 
     /** Adds the metrics. */

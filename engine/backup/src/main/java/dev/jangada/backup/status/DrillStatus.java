@@ -3,6 +3,7 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
@@ -57,10 +58,14 @@ public record DrillStatus(
     }
 
     /** @param backups the backups that exist */
-    static DrillStatus of(EvidenceStore store, DrillHistory history, List<Backup> backups, Optional<Duration> maxAge) {
+    static DrillStatus of(
+            EvidenceStore store, DrillHistory history, List<Backup> backups, Optional<AgeLimit> maxAge, Instant now) {
+        Optional<Instant> first = history.drills().stream().findFirst().map(EvidenceEntry::begun);
+        Instant since =
+                history.lastPassed().map(EvidenceEntry::begun).or(() -> first).orElse(now);
         return new DrillStatus(
-                maxAge,
-                history.drills().stream().findFirst().map(EvidenceEntry::begun),
+                maxAge.map(limit -> limit.of(since)),
+                first,
                 history.last(),
                 history.lastPassed(),
                 history.failed().map(drill -> Outcome.read(store, drill)),

@@ -163,8 +163,7 @@ final class HostFindings {
     private boolean isLate(HostCertificate certificate) {
         Duration end =
                 Duration.between(certificate.begins(), certificate.ends()).dividedBy(LAST_PART_OF_LIFE);
-        Duration margin =
-                end.compareTo(StatusEvaluator.CERTIFICATE_MARGIN) < 0 ? end : StatusEvaluator.CERTIFICATE_MARGIN;
+        Duration margin = end.compareTo(CertificateExpiry.MARGIN) < 0 ? end : CertificateExpiry.MARGIN;
         return certificate.ends().isBefore(now.plus(margin));
     }
 

@@ -123,10 +123,7 @@ record ProtectionEvaluator(
         }
         Optional<Backup> usable = backups.verifications().usable();
         return usable.isPresent()
-                && usable.get()
-                        .time()
-                        .plus(order.maxAge())
-                        .isBefore(backups.time().now());
+                && order.isTooOld(usable.get().time(), backups.time().now());
     }
 
     private Row facts(Layer layer) {
@@ -168,7 +165,7 @@ record ProtectionEvaluator(
         if (layer == Layer.NOTIFICATIONS) {
             return notifications();
         }
-        boolean hasNoRepository = status.backups().isEmpty() && order.maxAge().isPositive();
+        boolean hasNoRepository = status.backups().isEmpty() && order.maxAge().isPresent();
         if (!hasNoRepository) {
             return Row.of(layer, State.UNKNOWN, Optional.empty());
         }

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.backup.schedule.RunStatusFile;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public record Setup(
      * @param protectedUntil returns the result of the last renewal of the object locks in a copy, by its name
      */
     public record Copies(
-            List<CopyStateFile> files, Duration maxWait, Function<String, Optional<Instant>> protectedUntil) {}
+            List<CopyStateFile> files, AgeLimit maxWait, Function<String, Optional<Instant>> protectedUntil) {}
 
     /** Nothing is set up. */
     public static final Setup NONE = new Setup(
@@ -42,5 +43,5 @@ public record Setup(
             Optional.empty(),
             Optional.empty(),
             _ -> List.of(),
-            new Copies(List.of(), Duration.ZERO, _ -> Optional.empty()));
+            new Copies(List.of(), AgeLimit.fixed(Duration.ZERO), _ -> Optional.empty()));
 }

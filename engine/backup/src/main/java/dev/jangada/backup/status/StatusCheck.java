@@ -311,7 +311,7 @@ final class StatusCheck {
                 .ifPresent(findings::eventsEtcdUnknown);
         hosts.ifPresent(known -> findings.hosts(known, etcd.status()));
         certificates.forEach(findings::certificate);
-        if (order.maxAge().isPositive()) {
+        if (order.maxAge().isPresent()) {
             backups.ifPresentOrElse(findings::backups, findings::noRepository);
             api.status().ifPresent(seen -> backups.ifPresent(stored -> findings.sameCluster(seen, stored)));
         }
@@ -340,7 +340,9 @@ final class StatusCheck {
                 certificates,
                 findings.worstFirst());
         return status.judged(
-                new ProtectionEvaluator(order, status, runs, copies).table(), CheckedTypes.of(order, status));
+                new ProtectionEvaluator(order, status, runs, copies).table(),
+                CheckedTypes.of(order, status),
+                order.maxAge());
     }
 
     private static boolean hasEventsEtcd(HostsStatus hosts) {

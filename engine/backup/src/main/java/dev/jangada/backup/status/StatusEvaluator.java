@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
@@ -25,11 +26,6 @@ import java.util.stream.Stream;
 
 /** Turns the results of the probes into findings. */
 final class StatusEvaluator {
-
-    /** Certificates that expire sooner are reported: automatic renewal would have replaced them. */
-    static final Duration CERTIFICATE_MARGIN = Duration.ofDays(30);
-
-    private static final Duration RESTORE_MAX_AGE = Duration.ofDays(7);
 
     private static final Duration SEND_TIMEOUT = Duration.ofMinutes(10);
     private static final int MOST_NAMES = 5;
@@ -84,7 +80,7 @@ final class StatusEvaluator {
     }
 
     /**
-     * Reports the interrupted restores into this cluster. Old ones are left out, because the cluster has moved on since.
+     * Reports the interrupted restores into this cluster. Each lasts until it is resumed, undone or removed.
      *
      * @param uid the UID of the cluster, if known
      * @param server the address of its API server, if known
@@ -95,14 +91,15 @@ final class StatusEvaluator {
                 boolean isThisCluster = uid.isEmpty() || restore.clusterUid().isEmpty()
                         ? server.filter(restore.server()::equals).isPresent()
                         : uid.get().equals(restore.clusterUid());
-                if (isThisCluster && restore.began().isAfter(now.minus(RESTORE_MAX_AGE))) {
+                if (isThisCluster) {
                     add(
                             new NextStep.OpenRestore(restore.id()),
                             FindingType.RESTORE_INTERRUPTED,
                             restore.id(),
                             restore.source(),
                             seconds(restore.began()),
-                            order.next().line("jangada", "restore", "resume", restore.id()));
+                            order.next().line("jangada", "restore", "resume", restore.id()),
+                            order.next().line("jangada", "restore", "remove", restore.id(), "--force"));
                 }
             }
         } catch (Problem unreadable) {
@@ -211,13 +208,17 @@ final class StatusEvaluator {
 
     void certificate(Certificate certificate) {
         Instant ends = certificate.ends();
-        Instant day = seconds(ends);
-        if (!ends.isAfter(now)) {
-            add(FindingType.CERTIFICATE_ENDED, certificate.name(), day);
-        } else if (ends.isBefore(now.plus(CERTIFICATE_MARGIN))) {
-            long days = Duration.between(now, ends).toDays();
-            add(FindingType.CERTIFICATE_ENDS, certificate.name(), day, days);
-        }
+        CertificateExpiry.judge(ends, now).ifPresent(type -> {
+            if (type == FindingType.CERTIFICATE_ENDED) {
+                add(type, certificate.name(), seconds(ends));
+            } else {
+                add(
+                        type,
+                        certificate.name(),
+                        seconds(ends),
+                        Duration.between(now, ends).toDays());
+            }
+        });
     }
 
     void backups(BackupStatus backups) {
@@ -240,7 +241,7 @@ final class StatusEvaluator {
         backups.openDamage()
                 .filter(_ -> backups.volumes().filter(VolumeStatus::isDamaged).isEmpty())
                 .ifPresent(damage -> add(FindingType.DAMAGE_FOUND, damage));
-        backups.holds().stream().filter(Hold::needsAttention).forEach(this::hold);
+        backups.holds().stream().filter(Hold::needsAttention).forEach(hold -> hold(hold, backups));
         backups.layers().manifest().stream()
                 .flatMap(manifest -> manifest.hostFiles().servers().stream())
                 .filter(BackedUpServer::lacksToken)
@@ -272,7 +273,14 @@ final class StatusEvaluator {
         }
         Backup complete = backups.listed().complete().get();
         Instant present = backups.time().now();
-        age(complete, order.maxAge(), FindingType.BACKUP_TOO_OLD, present, new NextStep.CreateBackup(), next("create"));
+        order.maxAge()
+                .ifPresent(limit -> age(
+                        complete,
+                        limit,
+                        FindingType.BACKUP_TOO_OLD,
+                        present,
+                        new NextStep.CreateBackup(),
+                        next("create")));
         backups.listed()
                 .newest()
                 .filter(newest -> !newest.complete())
@@ -287,7 +295,7 @@ final class StatusEvaluator {
         order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
     }
 
-    private void lastVerified(BackupStatus backups, Backup complete, Duration maxAge) {
+    private void lastVerified(BackupStatus backups, Backup complete, AgeLimit maxAge) {
         var step = new NextStep.OpenBackup(complete);
         String command = next("verify", "latest");
         Optional<Backup> verified = backups.verifications().verified();
@@ -313,7 +321,7 @@ final class StatusEvaluator {
     }
 
     /** Another cluster has a finding of its own. */
-    private void hold(Hold hold) {
+    private void hold(Hold hold, BackupStatus backups) {
         if (hold.subject().equals(Hold.CLUSTER)) {
             return;
         }
@@ -323,7 +331,11 @@ final class StatusEvaluator {
             case Hold.CLOCK -> FindingType.CLOCK_HELD;
             default -> hold.isVolume() ? FindingType.VOLUME_HELD : FindingType.HOST_FILES_HELD;
         };
-        add(type, hold.describe(order.next()::line));
+        boolean isDamaged = !hold.isVolume()
+                && hold.copy().stream()
+                        .anyMatch(copy -> backups.verifications().failed().stream()
+                                .anyMatch(backup -> backup.time().equals(copy.time())));
+        add(type, isDamaged ? hold.describeDamaged(order.next()::line) : hold.describe(order.next()::line));
     }
 
     /** Reports wrong clocks, because they hide missing backups. */
@@ -358,7 +370,7 @@ final class StatusEvaluator {
         elsewhere
                 .map(ReportedRun::begun)
                 .or(() -> runs.last().map(RunStatus::ended))
-                .filter(time -> time.isBefore(now.minus(order.maxAge())))
+                .filter(time -> order.isTooOld(time, now))
                 .ifPresent(time -> add(
                         FindingType.RUNS_STOPPED, seconds(time), order.next().line("jangada", "schedule", "remove")));
         // The backup of the volumes has its own findings.
@@ -425,7 +437,7 @@ final class StatusEvaluator {
                 .flatMap(StepResult::failure)
                 .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence()));
         run.steps().stream()
-                .filter(_ -> run.ended().isAfter(now.minus(order.maxAge())))
+                .filter(_ -> !order.isTooOld(run.ended(), now))
                 .flatMap(step -> step.warnings().stream())
                 .forEach(warning -> add(FindingType.RUN_WARNED, seconds(run.begun()), warning.sentence()));
     }
@@ -459,10 +471,10 @@ final class StatusEvaluator {
                 advice);
     }
 
-    private void age(Backup backup, Duration most, FindingType type, Instant present, NextStep step, String command) {
+    private void age(Backup backup, AgeLimit most, FindingType type, Instant present, NextStep step, String command) {
         Duration age = Duration.between(backup.time(), present);
-        if (age.compareTo(most) > 0) {
-            add(step, type, seconds(backup.time()), most.toHours(), age.toHours(), command);
+        if (most.isExceeded(backup.time(), present)) {
+            add(step, type, seconds(backup.time()), most.of(backup.time()).toHours(), age.toHours(), command);
         }
     }
 

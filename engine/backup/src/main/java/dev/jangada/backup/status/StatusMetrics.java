@@ -34,6 +34,13 @@ public final class StatusMetrics {
                         LinkedHashMap::new,
                         Collectors.counting()))
                 .forEach((labels, count) -> out.sample(count, "severity", labels.getFirst(), "code", labels.getLast()));
+        status.backups()
+                .flatMap(backups -> backups.listed().complete())
+                .flatMap(newest -> status.maxAge().map(limit -> limit.of(newest.time())))
+                .ifPresent(limit -> out.gauge(
+                                "jangada_backup_max_age_seconds",
+                                "The maximum age of the newest complete backup, from the settings.")
+                        .sample(limit.toSeconds()));
         status.protection().addMetrics(out);
     }
 }

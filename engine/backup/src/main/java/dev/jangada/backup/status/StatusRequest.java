@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.etcd.client.EtcdAccess;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
  * @param etcd how to reach etcd, if known
  * @param backups reads the repository; empty if there is none
  * @param runs the status file of scheduled runs on this machine, if backups are checked
- * @param maxAge the maximum age of the newest complete backup; zero if backups do not matter
+ * @param maxAge the maximum age of the newest complete backup; empty if backups do not matter
  * @param verifiedMaxAge the maximum age of the newest verified backup; empty if backups are not verified
  * @param hosts finds the hosts of the cluster, if they are checked; through them etcd is asked, unless {@code etcd} says how
  * @param limit the time limit for each part
@@ -47,8 +48,8 @@ public record StatusRequest(
         Optional<EtcdAccess> etcd,
         Optional<BackupsReader> backups,
         Optional<RunStatusFile> runs,
-        Duration maxAge,
-        Optional<Duration> verifiedMaxAge,
+        Optional<AgeLimit> maxAge,
+        Optional<AgeLimit> verifiedMaxAge,
         Optional<HostsOpener> hosts,
         Duration limit,
         Supplier<Duration> asked,
@@ -65,6 +66,11 @@ public record StatusRequest(
         return limit.compareTo(DEFAULT_LIMIT) <= 0
                 ? timeout
                 : timeout.multipliedBy(limit.toMillis()).dividedBy(DEFAULT_LIMIT.toMillis());
+    }
+
+    /** Whether the next scheduled run should have followed a backup or run from some time. */
+    boolean isTooOld(Instant time, Instant now) {
+        return maxAge.filter(limit -> limit.isExceeded(time, now)).isPresent();
     }
 
     Duration scaled(Duration timeout) {
@@ -109,7 +115,7 @@ public record StatusRequest(
         }
 
         /** The maximum age of the newest drill that passed; empty if no drills are scheduled. */
-        default Optional<Duration> drillMaxAge() {
+        default Optional<AgeLimit> drillMaxAge() {
             return Optional.empty();
         }
 

@@ -20,7 +20,7 @@ final class VolumeFindings {
             findings.add(StatusFinding.of(
                     FindingType.VOLUMES_DAMAGED, next.line("jangada", "repository", "check", "--read-data")));
         }
-        if (!volumes.isActive(now)) {
+        if (!volumes.isActive()) {
             return findings;
         }
         volumes.failure().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_FAILED, why)));
@@ -31,6 +31,12 @@ final class VolumeFindings {
                     StatusEvaluator.some(List.copyOf(volumes.gaps().keySet())),
                     volumes.gaps().firstEntry().getValue(),
                     next.line("jangada", "volumes", "list")));
+        }
+        if (volumes.hasManualFailures()) {
+            findings.add(StatusFinding.of(
+                    FindingType.MANUAL_VOLUMES_FAILED,
+                    create,
+                    next.line("jangada", "backup", "create", "--accept", VolumeStatus.FAILURES)));
         }
         if (volumes.attempted().isEmpty()) {
             findings.add(StatusFinding.of(FindingType.NO_VOLUME_BACKUP, create));

@@ -23,7 +23,7 @@ import java.util.SortedMap;
  * @param attempted when the newest run of any kind began
  * @param verification the newest check of the volume data, good or bad
  * @param stored the PVCs that {@code newest} or a later run has backed up, and that have not failed since
- * @param isOfNewestBackup whether no backup is newer than the newest run
+ * @param use why there are volume backups
  */
 public record VolumeStatus(
         Optional<Duration> maxAge,
@@ -33,10 +33,21 @@ public record VolumeStatus(
         Optional<Instant> attempted,
         Optional<EvidenceEntry> verification,
         Set<String> stored,
-        boolean isOfNewestBackup) {
+        Use use) {
 
-    /** How long failures are reported if no volume backups are scheduled, so that nothing would resolve them. */
-    private static final Duration UNSCHEDULED_MAX_AGE = Duration.ofDays(2);
+    /** The subject for {@code backup create --accept} that ends the failures of manual volume backups. */
+    public static final String FAILURES = "volumes";
+
+    /** Why there are volume backups, which decides whether their failures matter. */
+    public enum Use {
+        SCHEDULED,
+        /** The user has asked for the newest one, although the settings do not. */
+        MANUAL,
+        /** As {@link #MANUAL}, and the user has accepted its failures. */
+        ACCEPTED,
+        /** The settings no longer ask for them. */
+        OFF
+    }
 
     /**
      * A run of volume backups.
@@ -66,13 +77,14 @@ public record VolumeStatus(
                 Optional<EvidenceEntry> verification);
     }
 
-    /** Whether volume backups are scheduled, recent or part of the newest backup, so that their failures matter. */
-    public boolean isActive(Instant now) {
-        return maxAge.isPresent()
-                || isOfNewestBackup
-                || attempted
-                        .filter(time -> time.isAfter(now.minus(UNSCHEDULED_MAX_AGE)))
-                        .isPresent();
+    /** Whether the failures of volume backups matter. */
+    public boolean isActive() {
+        return use == Use.SCHEDULED || use == Use.MANUAL;
+    }
+
+    /** Whether a volume backup has failed that no scheduled run will repeat. */
+    public boolean hasManualFailures() {
+        return use == Use.MANUAL && (failure.isPresent() || !gaps.isEmpty());
     }
 
     /** Whether the newest check found damage. */

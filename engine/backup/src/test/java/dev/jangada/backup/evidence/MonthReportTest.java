@@ -6,6 +6,7 @@ import dev.jangada.backup.evidence.Evidence.By;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.Evidence.Subject;
 import dev.jangada.backup.evidence.Evidence.Verdict;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.repository.format.Id;
@@ -97,7 +98,8 @@ class MonthReportTest {
     }
 
     private MonthReport report(ZoneId zone, Optional<Duration> maxAge, Instant now) {
-        return MonthReport.of("production", YearMonth.of(2026, 11), zone, backups, evidence, maxAge, now);
+        return MonthReport.of(
+                "production", YearMonth.of(2026, 11), zone, backups, evidence, maxAge.map(AgeLimit::fixed), now);
     }
 
     private void everyDay() {

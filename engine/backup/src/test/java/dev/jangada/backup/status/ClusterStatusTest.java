@@ -2,6 +2,7 @@ package dev.jangada.backup.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.Headroom;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
@@ -39,7 +40,7 @@ class ClusterStatusTest {
                 etcd,
                 Optional.empty(),
                 Optional.empty(),
-                Duration.ofHours(26),
+                Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
                 Optional.empty(),
                 Optional.empty(),
                 Duration.ofSeconds(20),
@@ -144,7 +145,7 @@ class ClusterStatusTest {
                 Optional.of(EtcdAccess.to(List.of(Endpoint.of("http://127.0.0.1:1", false)))),
                 Optional.empty(),
                 Optional.empty(),
-                Duration.ofHours(26),
+                Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
                 Optional.empty(),
                 Optional.empty(),
                 Duration.ofSeconds(5),

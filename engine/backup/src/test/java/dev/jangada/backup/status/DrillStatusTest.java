@@ -11,6 +11,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.metrics.PrometheusText;
 import dev.jangada.backup.play.PlainRepository;
@@ -173,8 +174,8 @@ class DrillStatusTest {
             }
 
             @Override
-            public Optional<Duration> drillMaxAge() {
-                return maxAge;
+            public Optional<AgeLimit> drillMaxAge() {
+                return maxAge.map(AgeLimit::fixed);
             }
         });
     }

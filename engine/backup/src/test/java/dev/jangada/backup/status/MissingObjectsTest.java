@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ResourceKind;
@@ -88,7 +89,7 @@ class MissingObjectsTest {
                         Optional.empty(),
                         Optional.of(reader -> reader.accept(repository)),
                         Optional.empty(),
-                        Duration.ofHours(26),
+                        Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
                         Optional.empty(),
                         Optional.empty(),
                         Duration.ofMinutes(1),

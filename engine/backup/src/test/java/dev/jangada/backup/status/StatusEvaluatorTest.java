@@ -8,6 +8,7 @@ import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.Evidence.Subject;
 import dev.jangada.backup.evidence.Evidence.Verdict;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.backup.schedule.Headroom.Certificate;
@@ -58,8 +59,8 @@ class StatusEvaluatorTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Duration.ofHours(26),
-                        verifiedMaxAge,
+                        Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
+                        verifiedMaxAge.map(AgeLimit::fixed),
                         Optional.empty(),
                         Duration.ofSeconds(10),
                         () -> Duration.ZERO,
@@ -251,7 +252,7 @@ class StatusEvaluatorTest {
     }
 
     @Test
-    void onlyRecentInterruptedRestoresIntoThisClusterAreReported() {
+    void interruptedRestoresIntoThisClusterAreReportedHoweverOld() {
         StatusEvaluator findings = findings();
         Instant recently = NOW.minus(Duration.ofHours(1));
         findings.restores(
@@ -266,7 +267,10 @@ class StatusEvaluatorTest {
         assertThat(codes(findings)).containsOnly("DEGRADED restore-interrupted");
         assertThat(findings.worstFirst())
                 .extracting(finding -> finding.next().orElseThrow())
-                .containsExactly(new NextStep.OpenRestore("same-uid"), new NextStep.OpenRestore("same-server"));
+                .containsExactly(
+                        new NextStep.OpenRestore("same-uid"),
+                        new NextStep.OpenRestore("same-server"),
+                        new NextStep.OpenRestore("old"));
     }
 
     @Test
@@ -331,7 +335,7 @@ class StatusEvaluatorTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(RunStatusFile.in(state, "production")),
-                        Duration.ofHours(26),
+                        Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
                         Optional.empty(),
                         Optional.empty(),
                         Duration.ofSeconds(10),

@@ -144,7 +144,9 @@ public final class BackupVolumes {
             }
         }
         try {
-            store.runs().add(run).ifPresent(lock -> listener.warn(lock.localized()));
+            store.runs()
+                    .add(run, settings.enabled() && settings.every().every().isPresent())
+                    .ifPresent(lock -> listener.warn(lock.localized()));
             return run;
         } catch (Problem problem) {
             return new VolumeRun(

@@ -5,6 +5,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.TrustedTime;
@@ -22,7 +23,6 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,7 +188,7 @@ public final class BackupListing {
     }
 
     /** The audit report of a cluster for a month. */
-    public MonthReport month(String cluster, YearMonth month, Duration maxAge, Clock clock) {
+    public MonthReport month(String cluster, YearMonth month, AgeLimit maxAge, Clock clock) {
         return MonthReport.of(
                 cluster,
                 month,

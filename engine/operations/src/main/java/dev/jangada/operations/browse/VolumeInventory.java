@@ -1,5 +1,6 @@
 package dev.jangada.operations.browse;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -131,10 +133,10 @@ public record VolumeInventory(
      *
      * @param listing the backups of the cluster
      * @param live opens the cluster; if it fails, the backups are still listed
-     * @param oldest backups from before this time are {@link State#OLD}
+     * @param isOld whether a backup from some time is {@link State#OLD}
      */
     public static VolumeInventory read(
-            BackupListing listing, String cluster, Supplier<ObjectSource> live, Instant oldest) {
+            BackupListing listing, String cluster, Supplier<ObjectSource> live, Predicate<Instant> isOld) {
         VolumeCatalog stored = listing.catalog().volumes(Optional.of(cluster));
         var damaged = new ArrayList<>(stored.damaged());
         List<VolumeRun> runs = recentRuns(listing, cluster, damaged);
@@ -163,11 +165,7 @@ public record VolumeInventory(
         for (VolumeName name : names) {
             boolean isGone = claims.filter(existing -> !existing.contains(name)).isPresent();
             Volume volume = volume(
-                    name,
-                    Optional.ofNullable(attempts.get(name)),
-                    copies.getOrDefault(name, List.of()),
-                    isGone,
-                    oldest);
+                    name, Optional.ofNullable(attempts.get(name)), copies.getOrDefault(name, List.of()), isGone, isOld);
             if (volume.newest()
                     .filter(copy -> listing.damage()
                             .has(LossKind.VOLUME_BACKUP, copy.data().id()))
@@ -187,10 +185,10 @@ public record VolumeInventory(
     }
 
     /** How old the newest backup of a volume may be: its interval, its time limit, and the delay that the schedule allows. */
-    public static Duration maxAge(Settings settings) {
-        return settings.schedule()
-                .maxAge()
-                .plus(settings.volumes().every().every().orElse(Duration.ZERO))
+    public static AgeLimit maxAge(Settings settings) {
+        AgeLimit ofBackups = settings.schedule()::maxAgeOf;
+        return ofBackups
+                .after(settings.volumes().every().every().orElse(Duration.ZERO))
                 .plus(settings.volumes().timeout());
     }
 
@@ -250,7 +248,7 @@ public record VolumeInventory(
     }
 
     private static Volume volume(
-            VolumeName name, Optional<Attempt> attempt, List<Copy> copies, boolean isGone, Instant oldest) {
+            VolumeName name, Optional<Attempt> attempt, List<Copy> copies, boolean isGone, Predicate<Instant> isOld) {
         Optional<VolumeBackup> newest = copies.stream().findFirst().map(Copy::data);
         if (attempt.isPresent() && attempt.get().state() != State.BACKED_UP) {
             return new Volume(name, attempt.get().state(), attempt.get().reason(), copies, Optional.empty());
@@ -267,7 +265,7 @@ public record VolumeInventory(
         } else if (isGone && newest.get().hasFiles()) {
             state = State.DELETED;
         } else {
-            state = newest.get().time().isBefore(oldest) ? State.OLD : State.BACKED_UP;
+            state = isOld.test(newest.get().time()) ? State.OLD : State.BACKED_UP;
         }
         return new Volume(name, state, Optional.empty(), copies, Optional.empty());
     }

@@ -1,8 +1,13 @@
 package dev.jangada.operations.fleet;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.record.RecorderState;
+import dev.jangada.backup.status.CertificateExpiry;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.StatusFinding;
+import dev.jangada.operations.fleet.document.RecorderDocument;
+import dev.jangada.operations.fleet.document.ReportedVerdict;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.ScheduleSettings;
 import java.time.Duration;
@@ -21,9 +26,6 @@ final class Assessment {
     /** As for the dates of backups. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
-    /** As in {@code status}. */
-    private static final Duration CERTIFICATE_MARGIN = Duration.ofDays(30);
-
     /** How long a mass deletion needs attention. It is an event, which nothing resolves. */
     private static final Duration INCIDENT_MAX_AGE = Duration.ofDays(1);
 
@@ -38,15 +40,24 @@ final class Assessment {
             FindingType.CERTIFICATE_ENDS, Set.of(FleetMessage.CERTIFICATE_EXPIRES, FleetMessage.CERTIFICATE_EXPIRED),
             FindingType.CERTIFICATE_ENDED, Set.of(FleetMessage.CERTIFICATE_EXPIRED));
 
+    /**
+     * Findings that are more serious here than in {@code status}, which has just seen the cluster itself. Without runs or backups, the
+     * overview cannot tell whether it still exists. Scripts rely on both exit codes.
+     */
+    private static final Set<FindingType> CRITICAL =
+            Set.of(FindingType.RUNS_STOPPED, FindingType.NO_BACKUP, FindingType.BACKUP_TOO_OLD);
+
     private static final Set<String> RECORDER_ABSENT =
             Set.of(FindingType.RECORDER_BEHIND.code(), FindingType.RECORDER_MISSING.code());
 
     private final ScheduleSettings schedule;
+    private final AgeLimit maxAge;
     private final Instant now;
     private final List<MemberStatus.Finding> findings = new ArrayList<>();
 
     Assessment(ScheduleSettings schedule, Instant now) {
         this.schedule = schedule;
+        this.maxAge = schedule::maxAgeOf;
         this.now = now;
     }
 
@@ -63,8 +74,8 @@ final class Assessment {
         document.lastStart()
                 .ifPresentOrElse(
                         start -> {
-                            if (isOlder(start, schedule.maxAge())) {
-                                add(Health.DOWN, FleetMessage.SILENT, start);
+                            if (maxAge.isExceeded(start, now)) {
+                                add(FindingType.RUNS_STOPPED, FleetMessage.SILENT, start);
                             }
                         },
                         () -> add(Health.DOWN, FleetMessage.STATUS_MISSING, repository));
@@ -98,8 +109,9 @@ final class Assessment {
         var codes = new LinkedHashMap<Group, List<String>>();
         for (ReportedVerdict.Finding finding : document.verdict().get().findings()) {
             boolean isOver = hasReturned && RECORDER_ABSENT.contains(finding.code());
-            if (finding.health() != Health.OK && !isOver && !isCovered(finding.code())) {
-                codes.computeIfAbsent(new Group(finding.health(), message(finding)), _ -> new ArrayList<>())
+            Health health = Health.of(finding.severity(), finding.isUnknown());
+            if (health != Health.OK && !isOver && !isCovered(finding.code())) {
+                codes.computeIfAbsent(new Group(health, message(finding)), _ -> new ArrayList<>())
                         .add(finding.code());
             }
         }
@@ -129,7 +141,7 @@ final class Assessment {
     void recorder(RecorderDocument recorder) {
         notInTheFuture(recorder.written());
         if (recorder.lag(now).compareTo(RecorderState.MAX_DELAY) > 0) {
-            add(Health.DEGRADED, FleetMessage.RECORDER_LAGS, recorder.storedUpTo());
+            add(FindingType.RECORDER_BEHIND, FleetMessage.RECORDER_LAGS, recorder.storedUpTo());
         }
     }
 
@@ -145,11 +157,11 @@ final class Assessment {
 
     private void run(StatusDocument.Run run) {
         if (run.isClusterDown()) {
-            add(Health.DOWN, FleetMessage.CLUSTER_DOWN, run.begun());
+            add(FindingType.API_DOWN, FleetMessage.CLUSTER_DOWN, run.begun());
         }
         run.failure()
                 .ifPresent(failure -> add(
-                        Health.DEGRADED,
+                        FindingType.RUN_NOT_WELL,
                         failure.isPartial() ? FleetMessage.RUN_PARTIAL : FleetMessage.RUN_FAILED,
                         run.begun(),
                         failure.step(),
@@ -165,25 +177,35 @@ final class Assessment {
 
     private void backups(StatusDocument.Backups backups) {
         if (backups.lastGood().isEmpty()) {
-            add(Health.DOWN, FleetMessage.NO_GOOD_BACKUP);
+            add(FindingType.NO_BACKUP, FleetMessage.NO_GOOD_BACKUP);
         }
         backups.lastGood()
-                .filter(time -> isOlder(time, schedule.maxAge()))
-                .ifPresent(time -> add(Health.DOWN, FleetMessage.GOOD_BACKUP_TOO_OLD, time));
-        backups.failedDrill().ifPresent(time -> add(Health.DEGRADED, FleetMessage.LAST_DRILL_FAILED, time));
+                .filter(time -> maxAge.isExceeded(time, now))
+                .ifPresent(time -> add(FindingType.BACKUP_TOO_OLD, FleetMessage.GOOD_BACKUP_TOO_OLD, time));
+        backups.failedDrill().ifPresent(time -> add(FindingType.DRILL_FAILED, FleetMessage.LAST_DRILL_FAILED, time));
     }
 
     private void certificate(Instant expiry) {
-        if (expiry.isBefore(now.plus(CERTIFICATE_MARGIN))) {
-            add(
-                    Health.DEGRADED,
-                    expiry.isBefore(now) ? FleetMessage.CERTIFICATE_EXPIRED : FleetMessage.CERTIFICATE_EXPIRES,
-                    expiry);
-        }
+        CertificateExpiry.judge(expiry, now)
+                .ifPresent(type -> add(
+                        type,
+                        type == FindingType.CERTIFICATE_ENDED
+                                ? FleetMessage.CERTIFICATE_EXPIRED
+                                : FleetMessage.CERTIFICATE_EXPIRES,
+                        expiry));
     }
 
     private boolean isOlder(Instant time, Duration age) {
         return time.isBefore(now.minus(age));
+    }
+
+    private void add(FindingType type, FleetMessage message, Object... arguments) {
+        add(
+                CRITICAL.contains(type)
+                        ? Health.DOWN
+                        : Health.of(type.severity().word(), type.isUnknown()),
+                message,
+                arguments);
     }
 
     private void add(Health health, FleetMessage message, Object... arguments) {

@@ -7,6 +7,8 @@ import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
+import dev.jangada.operations.fleet.document.ReportedVerdict;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +71,7 @@ final class DocumentDraft {
             hasRecorder = read.orElseThrow().layers().isRecorderExpected();
         }
         List<String> codes = reported.findings().stream()
-                .filter(finding -> finding.health() != Health.OK)
+                .filter(finding -> Health.of(finding.severity(), finding.isUnknown()) != Health.OK)
                 .map(ReportedVerdict.Finding::code)
                 .filter(code -> !Assessment.isDerived(code))
                 .distinct()

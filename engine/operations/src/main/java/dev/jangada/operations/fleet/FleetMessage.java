@@ -16,8 +16,6 @@ public enum FleetMessage implements Message {
     STATUS_MISSING,
     STATUS_UNREADABLE,
     STATUS_LATE,
-    STATUS_DAMAGED,
-    STATUS_NEWER,
     STATUS_NOT_AUTHENTIC,
     STATUS_OF_OTHER,
     STATUS_FROM_THE_FUTURE,

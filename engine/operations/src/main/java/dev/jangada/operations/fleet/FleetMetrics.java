@@ -1,6 +1,7 @@
 package dev.jangada.operations.fleet;
 
 import dev.jangada.backup.metrics.PrometheusText;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import java.util.Comparator;
 import java.util.List;
 

@@ -8,6 +8,8 @@ import dev.jangada.operations.access.RepositoryChoice;
 import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
+import dev.jangada.operations.fleet.document.RecorderDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.RepositoryLocation;

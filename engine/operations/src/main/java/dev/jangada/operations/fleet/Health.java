@@ -1,5 +1,6 @@
 package dev.jangada.operations.fleet;
 
+import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.ExitCode;
 
 /** The state of a cluster in the overview, worst first. */
@@ -18,6 +19,17 @@ public enum Health {
     Health(String code, ExitCode exitCode) {
         this.code = code;
         this.exitCode = exitCode;
+    }
+
+    /** @param severity that of a finding, as a word, which may be one of a newer version */
+    static Health of(String severity, boolean isUnknown) {
+        if (severity.equals(StatusFinding.Severity.NOTE.word())) {
+            return OK;
+        }
+        if (severity.equals(StatusFinding.Severity.DOWN.word())) {
+            return DOWN;
+        }
+        return isUnknown ? UNKNOWN : DEGRADED;
     }
 
     /** The word in JSON and metrics. */

@@ -1,5 +1,6 @@
 package dev.jangada.operations.fleet;
 
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.problem.LocalizedMessage;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,6 +6,8 @@ import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.fleet.document.RecorderDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

@@ -1,7 +1,9 @@
 package dev.jangada.operations.holds;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.problem.ExitCode;
@@ -10,6 +12,8 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.settings.VolumeSettings;
+import dev.jangada.volumes.maintenance.VolumeStatusReader;
 import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
@@ -71,6 +75,9 @@ public final class Holds {
         List<Hold> open = Stream.concat(list(repository, name).stream(), store.holds(name).all().stream())
                 .toList();
         Set<String> known = open.stream().map(Hold::subject).collect(Collectors.toCollection(TreeSet::new));
+        if (hasManualFailures(cluster, repository, name)) {
+            known.add(VolumeStatus.FAILURES);
+        }
         for (String subject : subjects) {
             if (!subject.equals(ALL) && !known.contains(subject)) {
                 throw new Problem(
@@ -81,8 +88,9 @@ public final class Holds {
         List<Hold> volumes = open.stream()
                 .filter(hold -> hold.isVolume() && accepted.contains(hold.subject()))
                 .toList();
-        if (!volumes.isEmpty()) {
-            store.runs().accept(name, volumes, cluster.tool()).ifPresent(cluster.notices()::warn);
+        boolean withFailures = accepted.contains(VolumeStatus.FAILURES);
+        if (!volumes.isEmpty() || withFailures) {
+            store.runs().accept(name, volumes, withFailures, cluster.tool()).ifPresent(cluster.notices()::warn);
         }
         open.stream()
                 .filter(hold -> accepted.contains(hold.subject()))
@@ -92,6 +100,23 @@ public final class Holds {
         if (accepted.isEmpty()) {
             cluster.notices().announce(new Problem(ExitCode.DONE, HoldsMessage.NOTHING_HELD));
         }
+        if (withFailures) {
+            cluster.notices().announce(new Problem(ExitCode.DONE, HoldsMessage.ACCEPTING_FAILURES));
+        }
         return accepted;
+    }
+
+    /** The failures of scheduled volume backups end with the next good one, or when they are switched off. */
+    private static boolean hasManualFailures(Cluster cluster, Repository repository, String name) {
+        VolumeSettings settings = cluster.settings().volumes();
+        return !(settings.enabled() && settings.every().every().isPresent())
+                && new VolumeStatusReader(name, Optional.empty())
+                        .of(
+                                repository,
+                                repository.snapshots().all((_, _) -> {}),
+                                TrustedTime.at(cluster.clock().instant()),
+                                Optional.empty())
+                        .filter(VolumeStatus::hasManualFailures)
+                        .isPresent();
     }
 }

@@ -22,6 +22,9 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +34,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +73,9 @@ public final class Notifier implements AutoCloseable {
     /** The next ping for each monitor. Pings are not kept in the outbox, because a late one would report a state that is over. */
     private final Map<String, Notification> pings = new ConcurrentHashMap<>();
 
+    /** The parts of a run that have succeeded since the last check. They are reported with it, so that each message has the whole state. */
+    private final Map<Topic, Check> succeeded = new ConcurrentHashMap<>();
+
     private @Nullable Thread watcher;
     private boolean isClosed;
     private boolean wasRecorderBehind;
@@ -92,8 +100,29 @@ public final class Notifier implements AutoCloseable {
      */
     public static Notifier start(Cluster cluster, String name, Locale locale, Clock clock) {
         var notifier = new Notifier(cluster.withAbsoluteHints(), name, locale, clock);
+        notifier.claimOutbox();
+        notifier.report(Map.of());
         notifier.startCouriers();
         return notifier;
+    }
+
+    /** A name from the command line or from the kubeconfig does not replace another. */
+    private void claimOutbox() {
+        Outbox messages = outbox;
+        Optional<Path> settings = cluster.user().settings().path();
+        if (messages != null
+                && settings.isPresent()
+                && cluster.settings().cluster().name().equals(Optional.of(name))) {
+            String repository = cluster.settings().repository().url().orElse("");
+            var owner = new Outbox.Owner(
+                    name,
+                    settings.get().toAbsolutePath().normalize(),
+                    Id.of(repository.getBytes(StandardCharsets.UTF_8)).toString());
+            queue(() -> {
+                messages.claim(owner, Targets.outboxFiles(cluster));
+                return false;
+            });
+        }
     }
 
     private void startCouriers() {
@@ -129,7 +158,7 @@ public final class Notifier implements AutoCloseable {
         report(Topic.SCHEDULED_RUN, Check.failed(StatusChecks.RUN, what.code(), what.in(locale)));
     }
 
-    /** Reports the result of the backup of a scheduled run. */
+    /** Reports the result of the backup of a scheduled run. It is sent with the next {@link #check}, which may find its cause, or at the end. */
     public void runEnded(RunStatus run) {
         reportRun(Topic.SCHEDULED_RUN, run, run.firstFailure());
     }
@@ -154,9 +183,10 @@ public final class Notifier implements AutoCloseable {
         return run.firstFailure().map(step -> explain(run, step));
     }
 
-    /** Resolves the failure of a schedule that the user has removed. */
+    /** Ends the alarms about the runs of a schedule that the user has removed. */
     public void scheduleRemoved() {
-        report(Topic.SCHEDULED_RUN, Check.passed(StatusChecks.RUN));
+        var removed = List.of(Check.withdrawn(StatusChecks.RUN, NotifierMessage.SCHEDULE_REMOVED.in(locale)));
+        report(Map.of(Topic.SCHEDULED_RUN, removed, Topic.VOLUMES, removed));
     }
 
     /** A problem in the language of the messages. */
@@ -182,13 +212,23 @@ public final class Notifier implements AutoCloseable {
     }
 
     private void reportRun(Topic topic, RunStatus run, Optional<StepResult> failure) {
-        report(
-                topic,
-                failure.map(step -> Check.failed(
+        Outbox messages = outbox;
+        if (failure.isEmpty()) {
+            succeeded.put(topic, Check.passed(StatusChecks.RUN));
+        } else if (messages != null) {
+            StepResult step = failure.get();
+            succeeded.remove(topic);
+            queue(() -> {
+                messages.defer(
+                        topic,
+                        Check.failed(
                                 StatusChecks.RUN,
                                 step.step().word() + "-" + step.outcome().word(),
-                                explain(run, step)))
-                        .orElseGet(() -> Check.passed(StatusChecks.RUN)));
+                                explain(run, step),
+                                Faults.of(step)));
+                return false;
+            });
+        }
     }
 
     private String explain(RunStatus run, StepResult step) {
@@ -274,12 +314,9 @@ public final class Notifier implements AutoCloseable {
         Outbox messages = outbox;
         if (messages != null) {
             queue(() -> {
-                boolean isQueued = false;
                 ClusterStatus seen = status.get();
-                for (var topic :
-                        StatusChecks.of(seen, locale, messages::openSubjects).entrySet()) {
-                    isQueued |= messages.report(topic.getKey(), topic.getValue());
-                }
+                boolean isQueued =
+                        messages.report(withSucceeded(new StatusChecks(cluster, seen, locale).all(messages::open)));
                 seen.backups().flatMap(BackupStatus::recorder).ifPresent(recorder -> gaps(recorder, seen.at()));
                 return isQueued;
             });
@@ -321,6 +358,25 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
+    private void report(Map<Topic, List<Check>> checks) {
+        Outbox messages = outbox;
+        if (messages != null) {
+            queue(() -> messages.report(withSucceeded(checks)));
+        }
+    }
+
+    private Map<Topic, List<Check>> withSucceeded(Map<Topic, List<Check>> checks) {
+        var all = new TreeMap<>(checks);
+        for (Topic topic : Topic.values()) {
+            Optional.ofNullable(succeeded.remove(topic))
+                    .ifPresent(passed -> all.put(
+                            topic,
+                            Stream.concat(Stream.of(passed), all.getOrDefault(topic, List.of()).stream())
+                                    .toList()));
+        }
+        return all;
+    }
+
     private void pingRecorder(Optional<String> problem) {
         targets.recorderPing().ifPresent(target -> {
             pings.put(
@@ -360,6 +416,7 @@ public final class Notifier implements AutoCloseable {
                 watcher.interrupt();
             }
         }
+        report(Map.of());
         couriers.values().forEach(Courier::finish);
         long begin = System.nanoTime();
         couriers.forEach((target, courier) -> {

@@ -12,12 +12,13 @@ import dev.jangada.backup.status.FindingType.Alarm;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.notify.Topic;
 import dev.jangada.notify.outbox.Check;
+import dev.jangada.operations.Cluster;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * Turns the findings of a status into checks for the outbox. A subject passes only if the status has looked at it: an
  * unreachable repository or host resolves nothing.
  */
-record StatusChecks(ClusterStatus status, Locale locale) {
+record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
     /** The subject for the result of a scheduled run. */
     static final String RUN = "run";
 
@@ -40,30 +41,34 @@ record StatusChecks(ClusterStatus status, Locale locale) {
     /** The code that the recorder also uses about itself, so that its problem is notified once. */
     static final String RECORDER_BEHIND = "behind";
 
-    private static final String HOST = "host";
+    /** The start of the subject for the findings about one host. */
+    static final String HOST = "host";
 
     /**
      * The checks of every topic; a topic without any still gets its reminders.
      *
-     * @param open the subjects of a topic that have a problem
+     * @param open the problems of a topic, by their subjects
      */
-    static Map<Topic, List<Check>> of(ClusterStatus status, Locale locale, Function<Topic, Set<String>> open) {
+    Map<Topic, List<Check>> all(Function<Topic, Map<String, Check.Finding>> open) {
         var checks = new EnumMap<Topic, List<Check>>(Topic.class);
         for (Topic topic : Topic.values()) {
-            checks.put(topic, new StatusChecks(status, locale).of(topic, open.apply(topic)));
+            checks.put(topic, of(topic, open.apply(topic)));
         }
         return checks;
     }
 
-    private List<Check> of(Topic topic, Set<String> open) {
+    private List<Check> of(Topic topic, Map<String, Check.Finding> open) {
         Map<String, List<StatusFinding>> failed = status.findings().stream()
                 .filter(finding -> isAbout(finding.type(), topic) && isNotified(finding))
                 .collect(Collectors.groupingBy(StatusChecks::subject, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                         failed.entrySet().stream().map(entry -> failed(entry.getKey(), entry.getValue())),
-                        open.stream()
+                        open.keySet().stream()
                                 .filter(subject -> !failed.containsKey(subject) && isChecked(topic, subject))
-                                .map(Check::passed))
+                                .map(subject -> new Withdrawals(cluster, status)
+                                        .reason(topic, subject, Objects.requireNonNull(open.get(subject)))
+                                        .map(why -> Check.withdrawn(subject, why.in(locale)))
+                                        .orElseGet(() -> Check.passed(subject))))
                 .toList();
     }
 
@@ -74,10 +79,6 @@ record StatusChecks(ClusterStatus status, Locale locale) {
     private boolean isNotified(StatusFinding finding) {
         if (finding.severity() != finding.type().severity()) {
             return false;
-        }
-        if (finding.type() == FindingType.REPOSITORY_UNREADABLE) {
-            // The run that failed for this reason has said so.
-            return !status.has(FindingType.RUN_NOT_WELL);
         }
         if (!isAbout(finding.type(), Topic.DRILLS)) {
             return true;
@@ -105,7 +106,7 @@ record StatusChecks(ClusterStatus status, Locale locale) {
     private Check failed(String subject, List<StatusFinding> findings) {
         String text =
                 findings.stream().map(finding -> finding.sentence().in(locale)).collect(Collectors.joining("\n"));
-        return Check.failed(subject, code(subject, findings), text);
+        return Check.failed(subject, code(subject, findings), text, new Faults(cluster, status, locale).of(findings));
     }
 
     /** A new code is notified. Where a run or the recorder reports the same problem, the code is the same. */
@@ -128,6 +129,14 @@ record StatusChecks(ClusterStatus status, Locale locale) {
                     + status.protection().copies().stream()
                             .filter(copy -> copy.state() == State.FAILING)
                             .map(CopyRow::name)
+                            .toList();
+        }
+        if (first == FindingType.HOST_UNREACHABLE || first == FindingType.HOSTS_UNREACHABLE) {
+            // With the names in the code, a further host that fails is notified too.
+            return "hosts: "
+                    + Faults.unreachable(status)
+                            .map(host -> host.host().name())
+                            .sorted()
                             .toList();
         }
         if (isAbout(first, Topic.HOLDS)) {

@@ -4,12 +4,14 @@ import dev.jangada.backup.schedule.FailureCommand;
 import dev.jangada.backup.schedule.MetricsText;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
+import dev.jangada.backup.schedule.ScheduleOutput;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.DrillMetrics;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusMetrics;
 import dev.jangada.backup.status.VolumeMetrics;
+import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
@@ -19,6 +21,7 @@ import dev.jangada.operations.schedule.Nightly.Part;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -122,9 +125,35 @@ final class RunReport implements AutoCloseable {
                     .ifPresent(volumes -> writeMetrics(textfile -> VolumeMetrics.write(name, volumes, textfile)));
         } else if (part == Part.DRILL) {
             writeDrillMetrics();
+        } else if (part == Part.BACKUP) {
+            readBackups().ifPresent(this::updateUnscheduledMetrics);
         }
         Objects.requireNonNull(opened.get())
                 .ifPresent(open -> publish(new StatusPublisher(cluster, name, open, cluster.clock()), part, seen));
+    }
+
+    /** No later part replaces the metrics of a protection that was switched off, so their alerts would never end. */
+    private void updateUnscheduledMetrics(BackupStatus backups) {
+        Optional<VolumeStatus> volumes = backups.volumes();
+        if (volumes.flatMap(VolumeStatus::maxAge).isEmpty()) {
+            writeMetrics(textfile -> volumes.filter(known -> known.isActive() || known.isDamaged())
+                    .ifPresentOrElse(
+                            known -> VolumeMetrics.write(name, known, textfile),
+                            () -> empty(VolumeMetrics.file(textfile))));
+        }
+        if (backups.drills().maxAge().isEmpty()) {
+            writeMetrics(textfile -> {
+                if (Files.exists(DrillMetrics.file(textfile))) {
+                    DrillMetrics.write(name, backups.drills(), textfile);
+                }
+            });
+        }
+    }
+
+    private static void empty(Path metrics) {
+        if (Files.exists(metrics)) {
+            ScheduleOutput.writePublic(metrics, new byte[0]);
+        }
     }
 
     /** Storage that hangs must not keep the run alive. */

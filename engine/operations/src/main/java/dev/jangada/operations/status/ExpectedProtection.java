@@ -1,6 +1,6 @@
 package dev.jangada.operations.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.backup.schedule.RunStatusFile;
@@ -12,10 +12,10 @@ import dev.jangada.backup.status.ReportedRun;
 import dev.jangada.backup.status.Setup;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.backup.status.VolumeStatus;
-import dev.jangada.kube.model.Json;
 import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.FleetMember;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.volumestate.PendingHooks;
@@ -23,14 +23,11 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
-import dev.jangada.settings.ScheduleSettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.maintenance.VolumeStatusReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,9 +42,12 @@ import java.util.function.Consumer;
  * @param name the name that the cluster's backups have
  */
 record ExpectedProtection(Cluster cluster, String name, Clock clock) {
-    Optional<Duration> verifiedMaxAge() {
-        ScheduleSettings schedule = cluster.settings().schedule();
-        return schedule.verify().every().map(every -> schedule.maxAge().plus(every));
+    AgeLimit maxAge() {
+        return cluster.settings().schedule()::maxAgeOf;
+    }
+
+    Optional<AgeLimit> verifiedMaxAge() {
+        return cluster.settings().schedule().verify().every().map(maxAge()::after);
     }
 
     Setup setup() {
@@ -71,7 +71,7 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
                 .toList();
         // A backup is copied after its volumes.
         Duration volumes = settings.volumes().enabled() ? settings.volumes().timeout() : Duration.ZERO;
-        return new Setup.Copies(files, settings.schedule().maxAge().plus(volumes), this::protectedUntil);
+        return new Setup.Copies(files, maxAge().plus(volumes), this::protectedUntil);
     }
 
     /** Only this machine knows it, because a status does not contact the copies. */
@@ -95,19 +95,16 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
                 .map(_ -> System.getProperty("user.name"));
     }
 
-    /** Reads the run from the status document; {@code docs/design} describes its fields. */
     private static Optional<ReportedRun> reportedRun(Repository repository, String name) {
         try {
-            JsonNode json =
-                    Json.mapper().readTree(repository.loadStatus("cluster.json").orElse("{}"));
-            return json.optional("run")
-                    .filter(_ -> json.path("cluster").asText().equals(name))
+            return repository
+                    .loadStatus(StatusDocument.FILE)
+                    .map(StatusDocument::parse)
+                    .filter(document -> document.cluster().equals(name))
+                    .flatMap(StatusDocument::run)
                     .map(run -> new ReportedRun(
-                            Instant.parse(run.path("begunAt").asText()),
-                            run.optional("failure")
-                                    .map(failure -> failure.path("step").asText() + " ("
-                                            + failure.path("code").asText() + ")")));
-        } catch (Problem | IOException | DateTimeException reportedByTheFleet) {
+                            run.begun(), run.failure().map(failure -> failure.step() + " (" + failure.code() + ")")));
+        } catch (Problem reportedByTheFleet) {
             return Optional.empty();
         }
     }
@@ -116,10 +113,10 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
     BackupsReader reader(BackupsReader backups) {
         VolumeSettings volumes = cluster.settings().volumes();
         // The age of a run counts from its start, so the limit includes the time that the next one may take.
-        Optional<Duration> maxAge = volumes.every()
+        Optional<AgeLimit> maxAge = volumes.every()
                 .every()
                 .filter(_ -> volumes.enabled())
-                .map(every -> cluster.settings().schedule().maxAge().plus(every).plus(volumes.timeout()));
+                .map(every -> maxAge().after(every).plus(volumes.timeout()));
         return new BackupsReader() {
             @Override
             public void read(Consumer<Repository> reader) {
@@ -148,12 +145,9 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
 
             // One drill may be missed, or spent on an older backup that fails.
             @Override
-            public Optional<Duration> drillMaxAge() {
+            public Optional<AgeLimit> drillMaxAge() {
                 Settings settings = cluster.settings();
-                return settings.drill()
-                        .interval()
-                        .map(every ->
-                                every.multipliedBy(2).plus(settings.schedule().maxAge()));
+                return settings.drill().interval().map(every -> maxAge().after(every.multipliedBy(2)));
             }
         };
     }

@@ -1,5 +1,6 @@
 package dev.jangada.operations.status;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.InterruptedRestore;
 import dev.jangada.backup.status.Setup;
@@ -24,8 +25,8 @@ final class StatusRequestBuilder {
     private Optional<HostsOpener> hosts = Optional.empty();
     private Optional<BackupsReader> backups = Optional.empty();
     private Optional<RunStatusFile> runs = Optional.empty();
-    private Duration maxAge = Duration.ZERO;
-    private Optional<Duration> verifiedMaxAge = Optional.empty();
+    private Optional<AgeLimit> maxAge = Optional.empty();
+    private Optional<AgeLimit> verifiedMaxAge = Optional.empty();
     private Setup setup = Setup.NONE;
     private Supplier<List<InterruptedRestore>> restores = List::of;
     private Optional<StatusRequest.RecoveryLookup> recoveries = Optional.empty();
@@ -60,7 +61,7 @@ final class StatusRequestBuilder {
         var expected = new ExpectedProtection(cluster, name, clock);
         backups = reader.map(expected::reader);
         runs = Optional.of(RunStatusFile.in(cluster.stateFolder(), name));
-        maxAge = cluster.settings().schedule().maxAge();
+        maxAge = Optional.of(expected.maxAge());
         verifiedMaxAge = expected.verifiedMaxAge();
         setup = expected.setup();
         return this;

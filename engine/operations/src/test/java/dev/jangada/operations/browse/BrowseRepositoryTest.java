@@ -142,7 +142,7 @@ class BrowseRepositoryTest {
                 () -> {
                     throw new Problem(ExitCode.FAILED, BrowseMessage.FLAW_GAPS);
                 },
-                MONDAY);
+                MONDAY::isAfter);
 
         assertThat(inventory.clusterUnknown()).isPresent();
         assertThat(inventory.volumes())
@@ -161,7 +161,7 @@ class BrowseRepositoryTest {
         {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"}}""".formatted(name));
         }
         var states = new LinkedHashMap<String, State>();
-        VolumeInventory.read(listing(), CLUSTER, () -> live, oldest)
+        VolumeInventory.read(listing(), CLUSTER, () -> live, oldest::isAfter)
                 .volumes()
                 .forEach(volume -> states.put(volume.name().name(), volume.state()));
         return states;

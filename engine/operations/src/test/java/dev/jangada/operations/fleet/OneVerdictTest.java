@@ -10,6 +10,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
+import dev.jangada.backup.metrics.PrometheusText;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.Protection.Count;
@@ -21,6 +22,7 @@ import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.StatusFinding;
+import dev.jangada.backup.status.StatusMetrics;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.operations.Cluster;
@@ -31,6 +33,7 @@ import dev.jangada.operations.notify.Notifier;
 import dev.jangada.operations.schedule.Nightly;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -229,6 +232,139 @@ class OneVerdictTest {
         }
     }
 
+    private void schedule(String fields) throws IOException {
+        Path file = folder.resolve("fleet/cais/jangada.yaml");
+        Files.writeString(file, Files.readString(file).replace("schedule: {", "schedule: {" + fields + ", "));
+    }
+
+    /** Night 0 is a Wednesday. */
+    @ParameterizedTest
+    @CsvSource({
+        "calendar: Mon..Fri 02:00 UTC, 2, 74",
+        "calendar: Mon..Fri 02:00 UTC, 0, 26",
+        "calendar: Mon..Fri 23:00 America/Recife, 3, 74",
+        "calendar: Wed 02:00 UTC, 0, 170",
+        "calendar: \"*-*-01 02:00 UTC\", 0, 746",
+        "'calendar: Mon..Fri 02:00 UTC, maxAge: 4d', 0, 96"
+    })
+    void thePermittedAgeFollowsFromTheCalendar(String fields, int night, int hours) throws IOException {
+        configure("volumes: {timeout: 1h}\n");
+        schedule(fields);
+        var _ = nights.backUpWith(night, "data");
+        now = StoredNights.night(night);
+        publisher().runEnded(run(), status());
+
+        now = now.plus(Duration.ofHours(hours));
+        assertThat(status().findings()).isEmpty();
+        assertThat(row().health()).isEqualTo(Health.OK);
+        var metrics = new PrometheusText(NAME);
+        StatusMetrics.add(status(), metrics);
+        assertThat(metrics.toString()).contains("jangada_backup_max_age_seconds{cluster=\"cais\"} " + hours * 3600);
+
+        now = now.plusSeconds(1);
+        assertThat(status().has(FindingType.BACKUP_TOO_OLD)).isTrue();
+        assertThat(row().health()).isEqualTo(Health.DOWN);
+    }
+
+    @Test
+    void aHeldBackupThatIsDamagedIsNotOfferedForARestore() {
+        Backup held = nights.backUp(0);
+        now = StoredNights.night(1);
+        var hold = new Hold(Hold.OBJECTS, HoldReason.SHRUNK, now, Optional.of(Hold.Copy.at(held.time(), 5000)));
+        var _ = nights.backUp(1, hold.tag(), NumberTag.SEQUENCE.of(1));
+        var _ = new EvidenceStore(nights.repository())
+                .add(Evidence.of(
+                        Evidence.Kind.VERIFY,
+                        held,
+                        now,
+                        Duration.ZERO,
+                        Evidence.Verdict.FAILED,
+                        "test",
+                        Map.of(),
+                        List.of()));
+
+        assertThat(status().findings())
+                .filteredOn(finding -> finding.type() == FindingType.OBJECTS_HELD)
+                .singleElement()
+                .extracting(finding -> finding.sentence().in(Locale.ENGLISH))
+                .asString()
+                .contains("damaged", "--accept objects")
+                .doesNotContain("jangada restore");
+    }
+
+    @Test
+    void aFailureWhoseRunIsKilledBeforeItsStatusCheckIsSentByTheNextProcess() throws IOException {
+        Path state = folder.resolve(".local/state/jangada/notifications/jangada-cais.json");
+        byte[] atTheKill;
+        try (Notifier notifier = Notifier.start(cluster(), NAME, Locale.ENGLISH, clock())) {
+            notifier.runEnded(run(new StepResult(
+                    Step.FORGET,
+                    StepResult.Outcome.FAILED,
+                    now,
+                    Duration.ZERO,
+                    ExitCode.CORRUPT,
+                    Optional.empty(),
+                    List.of(),
+                    Map.of())));
+            atTheKill = Files.readAllBytes(state);
+        }
+        assertThat(messages()).containsExactly("scheduled-run problem");
+
+        Files.write(state, atTheKill);
+        try (Notifier notifier = Notifier.start(cluster(), NAME, Locale.ENGLISH, clock())) {
+            notifier.runEnded(run());
+        }
+
+        assertThat(messages()).containsExactly("scheduled-run problem", "scheduled-run problem", "scheduled-run ok");
+    }
+
+    @Test
+    void aFailureThatOutlastsItsCauseIsNotifiedIfItHappensAgain() {
+        var _ = nights.backUp(0);
+        ClusterStatus healthy = status();
+        ClusterStatus damaged = healthy.withFindings(List.of(finding(FindingType.DAMAGE_FOUND)));
+
+        failForget(damaged);
+        failForget(damaged);
+        assertThat(messages()).containsExactly("damage problem");
+        assertThat(notified(healthy)).containsExactly("damage ok");
+        assertThat(webhook.requests().getLast().json().path("text").asText()).contains("The forget step failed");
+        assertThat(notified(healthy)).isEmpty();
+
+        failForget(healthy);
+        assertThat(messages()).containsExactly("damage problem", "damage ok", "scheduled-run problem");
+    }
+
+    private void failForget(ClusterStatus afterwards) {
+        now = now.plusSeconds(60);
+        try (Notifier notifier = Notifier.start(cluster(), NAME, Locale.ENGLISH, clock())) {
+            notifier.runEnded(run(new StepResult(
+                    Step.FORGET,
+                    StepResult.Outcome.FAILED,
+                    now,
+                    Duration.ZERO,
+                    ExitCode.CORRUPT,
+                    Optional.empty(),
+                    List.of(),
+                    Map.of())));
+            notifier.check(() -> afterwards);
+        }
+    }
+
+    @Test
+    void removingTheScheduleIsNoSuccess() {
+        try (Notifier notifier = Notifier.start(cluster(), NAME, Locale.ENGLISH, clock())) {
+            notifier.runKilled(LocalizedMessage.of(FleetMessage.RUN_UNFINISHED, now));
+            notifier.volumeRunKilled(LocalizedMessage.of(FleetMessage.RUN_UNFINISHED, now));
+        }
+
+        Nightly.switchOff(cluster(), Locale.ENGLISH);
+
+        assertThat(messages()).endsWith("scheduled-run ok", "volumes ok");
+        assertThat(webhook.requests().getLast().json().path("title").asText())
+                .isEqualTo("cais: the schedule was removed");
+    }
+
     @Test
     void anOldBackupFailsEverywhereIfTheNewerOnesAreDamaged() {
         var _ = nights.backUp(0);
@@ -423,6 +559,8 @@ class OneVerdictTest {
         RecorderSwitch.switchOff(ChangeLog.open(nights.repository(), NAME));
         publisher().refresh();
         assertThat(notified(status())).containsExactly("recorder ok");
+        assertThat(webhook.requests().getLast().json().path("title").asText())
+                .isEqualTo("cais: the recorder was switched off");
         assertThat(row().health()).isEqualTo(Health.OK);
     }
 

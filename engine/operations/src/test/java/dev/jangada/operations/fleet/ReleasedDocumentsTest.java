@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.fleet.document.RecorderDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

@@ -20,6 +20,8 @@ final class FakeMonitor {
 
     private final Map<String, String> problems = new TreeMap<>();
     private final List<Ping> pings = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
+    private JsonNode lastMessage = Json.object();
 
     synchronized void receive(FakeServer.Request request, int writes) {
         if (request.target().startsWith("/ping")) {
@@ -29,6 +31,8 @@ final class FakeMonitor {
         try {
             JsonNode message = Json.mapper().readTree(request.body());
             String topic = message.path("topic").asText();
+            messages.add(topic + " " + message.path("state").asText());
+            lastMessage = message;
             if (message.path("state").asText().equals("ok")) {
                 problems.remove(topic);
             } else if (!EVENTS.contains(topic) || message.path("text").asText().contains(CopyModel.NAME)) {
@@ -42,6 +46,17 @@ final class FakeMonitor {
     /** The text of each problem that was notified and not resolved, by its topic. */
     synchronized Map<String, String> problems() {
         return new TreeMap<>(problems);
+    }
+
+    /** The topic and state of each message since the last call. */
+    synchronized List<String> takeMessages() {
+        List<String> taken = List.copyOf(messages);
+        messages.clear();
+        return taken;
+    }
+
+    synchronized JsonNode lastMessage() {
+        return lastMessage;
     }
 
     /** The pings since the last call. */

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.status.VolumeStatus;
@@ -14,7 +15,6 @@ import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  *
  * @param maxAge the maximum age of the newest run; empty if no volume backups are scheduled
  */
-public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) implements VolumeStatus.Reader {
+public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) implements VolumeStatus.Reader {
 
     @Override
     public Optional<VolumeStatus> of(
@@ -35,7 +35,8 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
             Map<Id, Snapshot> snapshots,
             TrustedTime time,
             Optional<EvidenceEntry> verification) {
-        List<VolumeRuns.Entry> entries = VolumeRuns.list(snapshots, Optional.of(cluster)).stream()
+        List<VolumeRuns.Entry> runs = VolumeRuns.list(snapshots, Optional.of(cluster));
+        List<VolumeRuns.Entry> entries = runs.stream()
                 .filter(entry -> !time.isMisdated(entry.id(), entry.time()) && !entry.isAcceptance())
                 .toList();
         if (entries.isEmpty() && maxAge.isEmpty()) {
@@ -87,13 +88,34 @@ public record VolumeStatusReader(String cluster, Optional<Duration> maxAge) impl
         }
         Optional<Instant> attempted = entries.reversed().stream().findFirst().map(VolumeRuns.Entry::time);
         stored.removeAll(gaps.keySet());
-        boolean isOfNewestBackup = attempted
-                .filter(last -> snapshots.entrySet().stream()
+        Instant started = newest.map(VolumeStatus.Run::started).orElse(time.now());
+        return Optional.of(new VolumeStatus(
+                maxAge.map(limit -> limit.of(started)),
+                newest,
+                failure,
+                gaps,
+                attempted,
+                verification,
+                stored,
+                use(runs, entries, snapshots)));
+    }
+
+    /** @param attempts the runs that have tried volumes, oldest first */
+    private VolumeStatus.Use use(
+            List<VolumeRuns.Entry> runs, List<VolumeRuns.Entry> attempts, Map<Id, Snapshot> snapshots) {
+        if (maxAge.isPresent()) {
+            return VolumeStatus.Use.SCHEDULED;
+        }
+        if (VolumeRuns.areFailuresAccepted(runs)) {
+            return VolumeStatus.Use.ACCEPTED;
+        }
+        VolumeRuns.Entry last = attempts.getLast();
+        // Released versions do not record it. There, the next backup without volumes shows that they are off.
+        boolean isManual = last.isManual()
+                .orElseGet(() -> snapshots.entrySet().stream()
                         .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
                         .noneMatch(backup -> backup.cluster().equals(cluster)
-                                && backup.time().isAfter(last)))
-                .isPresent();
-        return Optional.of(
-                new VolumeStatus(maxAge, newest, failure, gaps, attempted, verification, stored, isOfNewestBackup));
+                                && backup.time().isAfter(last.time())));
+        return isManual ? VolumeStatus.Use.MANUAL : VolumeStatus.Use.OFF;
     }
 }

@@ -26,6 +26,9 @@ public final class VolumeRuns {
     private static final String RECORD_FILE = "volume-run.json";
     private static final String LIMITED_TAG = "limited";
     private static final String FAILED_TAG = "failed";
+    private static final String MANUAL_TAG = Backup.TAG + "-manual";
+    private static final String SCHEDULED_TAG = Backup.TAG + "-scheduled";
+    private static final String FAILURES_ACCEPTED_TAG = Backup.TAG + "-failures-accepted";
 
     private final Repository repository;
 
@@ -40,27 +43,43 @@ public final class VolumeRuns {
      * @throws Problem if the record cannot be stored
      */
     public Optional<Problem> add(VolumeRun run) {
-        return add(run, List.of());
+        return add(run, List.of(), List.of());
+    }
+
+    /**
+     * As {@link #add(VolumeRun)}, for a run that has just ended.
+     *
+     * @param isScheduled whether the settings schedule volume backups, so that switching them off ends its failures
+     */
+    public Optional<Problem> add(VolumeRun run, boolean isScheduled) {
+        return add(run, List.of(), List.of(isScheduled ? SCHEDULED_TAG : MANUAL_TAG));
     }
 
     /**
      * Ends holds, with the record of a run that has read no volume.
      *
+     * @param withFailures whether it also ends the failures of manual runs
      * @return why the lock could not be deleted afterwards; empty if it was
      * @throws Problem if the record cannot be stored
      */
-    public Optional<Problem> accept(String cluster, List<Hold> holds, String tool) {
+    public Optional<Problem> accept(String cluster, List<Hold> holds, boolean withFailures, String tool) {
         Instant now = repository.clock().instant();
         var origin = new Origin(cluster, Optional.empty(), Optional.empty(), tool);
-        return add(new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty()), holds);
+        return add(
+                new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty()),
+                holds,
+                withFailures || areFailuresAccepted(list(Optional.of(cluster)))
+                        ? List.of(FAILURES_ACCEPTED_TAG)
+                        : List.of());
     }
 
-    private Optional<Problem> add(VolumeRun run, List<Hold> accepting) {
+    private Optional<Problem> add(VolumeRun run, List<Hold> accepting, List<String> marks) {
         var tags = new ArrayList<>(List.of(RUN_TAG));
         List<Entry> earlier = list(Optional.of(run.origin().cluster()));
         // A rewritten record keeps its place among the runs.
         tags.addAll(earlier.stream()
                 .filter(entry -> accepting.isEmpty()
+                        && !marks.contains(FAILURES_ACCEPTED_TAG)
                         && entry.origin().equals(run.origin())
                         && entry.time().equals(run.started()))
                 .findFirst()
@@ -68,6 +87,7 @@ public final class VolumeRuns {
                         .filter(tag -> Backup.isOwn(tag) && !tag.equals(RUN_TAG))
                         .toList())
                 .orElseGet(() -> VolumeHolds.tags(earlier, run, accepting)));
+        marks.stream().filter(mark -> !tags.contains(mark)).forEach(tags::add);
         run.origin().backup().ifPresent(backup -> tags.add(Tags.tag(Tags.BACKUP_KEY, backup)));
         tags.add(Tags.tag("volumes", run.stored().size()));
         tags.add(Tags.tag("gaps", run.gaps().size()));
@@ -118,6 +138,13 @@ public final class VolumeRuns {
         return runs.stream()
                 .max(Comparator.comparingLong((Entry run) -> NumberTag.sequence(run.tags()))
                         .thenComparing(Entry::time));
+    }
+
+    /** Whether the user has accepted the failures of some runs, and no volume was tried since. */
+    public static boolean areFailuresAccepted(List<Entry> runs) {
+        return lastWritten(runs)
+                .filter(last -> last.tags().contains(FAILURES_ACCEPTED_TAG))
+                .isPresent();
     }
 
     /** The runs among snapshots of the outer repository that were read already. */
@@ -189,6 +216,13 @@ public final class VolumeRuns {
         /** Whether it only records that holds were accepted. */
         public boolean isAcceptance() {
             return origin.backup().isEmpty() && isLimited;
+        }
+
+        /** Whether the settings scheduled no volume backups at its time; empty in the records of released versions. */
+        public Optional<Boolean> isManual() {
+            return tags.contains(MANUAL_TAG) || tags.contains(SCHEDULED_TAG)
+                    ? Optional.of(tags.contains(MANUAL_TAG))
+                    : Optional.empty();
         }
 
         /** Whether the run listed and tried all PVCs that the settings select. */

@@ -19,7 +19,7 @@ import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
-import dev.jangada.operations.fleet.StatusDocument;
+import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.server.data.ServedFleet;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;

@@ -14,6 +14,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.settings.EmailSettings;
 import dev.jangada.settings.NotifySettings;
 import dev.jangada.settings.table.Setting;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -109,10 +110,23 @@ public final class Targets {
     /** The outbox of a cluster; empty if no target gets messages. */
     public Optional<Outbox> outbox(Cluster cluster, String name, Locale locale, Clock clock) {
         List<String> names = forMessages().stream().map(Target::name).toList();
-        Path file = cluster.stateFolder().resolve("notifications").resolve(UnitFiles.name(name) + ".json");
+        Path file = folder(cluster).resolve(UnitFiles.name(name) + ".json");
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Outbox(file, name, names, locale, clock, cluster.notices()::warn));
+    }
+
+    /** The files of the outboxes of all clusters of this user; none if they cannot be listed, which an outbox reports itself. */
+    public static List<Path> outboxFiles(Cluster cluster) {
+        try (Stream<Path> files = Files.list(folder(cluster))) {
+            return files.filter(file -> file.toString().endsWith(".json")).toList();
+        } catch (IOException noOutboxYet) {
+            return List.of();
+        }
+    }
+
+    private static Path folder(Cluster cluster) {
+        return cluster.stateFolder().resolve("notifications");
     }
 
     private Endpoint endpoint(Path urlFile) {

@@ -1,4 +1,4 @@
-package dev.jangada.operations.fleet;
+package dev.jangada.operations.fleet.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,11 +37,11 @@ final class DocumentJson {
         try {
             JsonNode json = JSON.readTree(text);
             if (json.path("formatVersion").asInt() > FORMAT_VERSION) {
-                throw new Problem(ExitCode.FAILED, FleetMessage.STATUS_NEWER, file);
+                throw new Problem(ExitCode.FAILED, DocumentMessage.STATUS_NEWER, file);
             }
             return reader.apply(json);
         } catch (IOException | DateTimeException | IllegalArgumentException e) {
-            throw new Problem(e, ExitCode.CORRUPT, FleetMessage.STATUS_DAMAGED, file);
+            throw new Problem(e, ExitCode.CORRUPT, DocumentMessage.STATUS_DAMAGED, file);
         }
     }
 

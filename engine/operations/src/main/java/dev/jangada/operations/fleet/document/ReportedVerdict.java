@@ -1,4 +1,4 @@
-package dev.jangada.operations.fleet;
+package dev.jangada.operations.fleet.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -24,19 +24,10 @@ public record ReportedVerdict(List<Finding> findings, Protection protection) {
     }
 
     /** A finding in the words of {@code status -o json}, so that the types of a newer version keep their meaning. */
-    public record Finding(String code, String severity, String area, boolean isUnknown) {
-        Health health() {
-            if (severity.equals(StatusFinding.Severity.NOTE.word())) {
-                return Health.OK;
-            }
-            if (severity.equals(StatusFinding.Severity.DOWN.word())) {
-                return Health.DOWN;
-            }
-            return isUnknown ? Health.UNKNOWN : Health.DEGRADED;
-        }
-    }
+    public record Finding(String code, String severity, String area, boolean isUnknown) {}
 
-    static ReportedVerdict of(ClusterStatus status) {
+    /** The part of a status that is reported. */
+    public static ReportedVerdict of(ClusterStatus status) {
         return new ReportedVerdict(
                 status.findings().stream()
                         .map(one -> new Finding(
@@ -48,7 +39,7 @@ public record ReportedVerdict(List<Finding> findings, Protection protection) {
     }
 
     /** This verdict after a check of only the repository, perhaps on another machine. What it cannot know stays. */
-    ReportedVerdict refreshed(ClusterStatus status) {
+    public ReportedVerdict refreshed(ClusterStatus status) {
         ReportedVerdict fresh = of(status);
         Stream<Finding> kept = findings.stream()
                 .filter(one -> !one.area().equals(StatusFinding.Area.BACKUPS.word())

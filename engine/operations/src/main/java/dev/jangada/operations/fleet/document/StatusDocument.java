@@ -1,4 +1,4 @@
-package dev.jangada.operations.fleet;
+package dev.jangada.operations.fleet.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -83,7 +83,7 @@ public record StatusDocument(
     }
 
     /** Includes the address, because clusters that were cloned from one etcd snapshot or disk image have the same UID. */
-    static Optional<String> identityOf(ApiStatus api) {
+    public static Optional<String> identityOf(ApiStatus api) {
         return api.clusterUid()
                 .map(uid -> uid + " " + api.replacedServer().or(api::server).orElse(""))
                 .map(text -> Id.of(text.getBytes(StandardCharsets.UTF_8)).toString());
@@ -131,7 +131,7 @@ public record StatusDocument(
      *
      * @throws Problem if it is damaged or has a newer format
      */
-    static StatusDocument parse(String text) {
+    public static StatusDocument parse(String text) {
         return DocumentJson.parse(
                 text,
                 FILE,

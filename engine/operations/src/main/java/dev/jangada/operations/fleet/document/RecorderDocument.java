@@ -1,4 +1,4 @@
-package dev.jangada.operations.fleet;
+package dev.jangada.operations.fleet.document;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public record RecorderDocument(String cluster, Instant written, String tool, Ins
                 .toString();
     }
 
-    static RecorderDocument parse(String text) {
+    public static RecorderDocument parse(String text) {
         return DocumentJson.parse(
                 text,
                 FILE,
