@@ -77,6 +77,8 @@ final class StateChange {
                 && !finding.causes().attempt().isEmpty()
                 && finding.causes().attempt().equals(same.get().causes().attempt())) {
             role = same.get().role();
+        } else if (!causes.followsFrom().isEmpty() && isOfExplainedAttempt(topic, causes.attempt())) {
+            role = Role.CONSEQUENCE;
         }
         state.problems.add(new Open(
                 topic.code(),
@@ -85,6 +87,14 @@ final class StateChange {
                 now,
                 known.map(Open::notified).orElse(now),
                 role));
+    }
+
+    /** A further result of an attempt may show only after the cause of its failure is gone. */
+    private boolean isOfExplainedAttempt(Topic topic, String attempt) {
+        return !attempt.isEmpty()
+                && of(topic.code()).stream()
+                        .anyMatch(other -> other.role() == Role.CONSEQUENCE
+                                && other.causes().attempt().equals(attempt));
     }
 
     /** Repeats the problems of some topics that have lasted too long, and consequences that have outlasted their cause for as long. */

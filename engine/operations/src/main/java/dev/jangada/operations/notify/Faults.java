@@ -134,7 +134,9 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
                     .orElse(Set.of());
             return new Causes(error, error, "");
         }
-        if (type == FindingType.VOLUME_GAPS) {
+        // If the last attempt has stored nothing, its failures explain the age.
+        if (type == FindingType.VOLUME_GAPS
+                || (type == FindingType.VOLUMES_TOO_OLD && volumes().stored().isEmpty())) {
             return all(volumes().gaps().values().stream().map(this::ofVolume).toList());
         }
         if (type == FindingType.VOLUMES_FAILED) {
