@@ -129,7 +129,7 @@ Empty if it has none: cron starts on a day that matches either of its two day fi
 {{- range $number, $name := $days }}{{ $cron = replace (lower $name) (toString $number) $cron }}{{ end }}
 {{- range $index, $name := list "jan" "feb" "mar" "apr" "may" "jun" "jul" "aug" "sep" "oct" "nov" "dec" }}{{ $cron = replace $name (toString (add1 $index)) $cron }}{{ end }}
 {{- $fields := regexSplit " +" (trim $cron) -1 }}
-{{- if and (eq (len $fields) 5) (regexMatch "^[-0-9*,/ ]+$" $cron) (regexMatch "^(UTC|[A-Z][A-Za-z_]+(/[A-Za-z0-9_+-]+)+)$" .zone) }}
+{{- if and (eq (len $fields) 5) (regexMatch "^[-0-9*,/ ]+$" $cron) (not (regexMatch "[0-9]{3}" $cron)) (regexMatch "^(UTC|[A-Z][A-Za-z_]+(/[A-Za-z0-9_+-]+)+)$" .zone) }}
 {{- $weekdays := list }}
 {{- if regexMatch "^[0-6](-[0-6])?(,[0-6](-[0-6])?)*$" (last $fields) }}
 {{- range splitList "," (last $fields) }}

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -305,17 +306,19 @@ final class ChartTest {
             0 */6 * * SUN,wed | Sun,Wed *-*-* 0/6:0 Etc/UTC
             0 3 */2 * *      | *-*-1/2 3:0 Etc/UTC
             @monthly         | *-*-1 0:0 Etc/UTC
-            30 4 * * *       |
-            30 4 1 * 1       |
+            30 4 * * *       | ''
+            30 4 1 * 1       | ''
             """)
-    void theRunsKnowAScheduleThatIsNotDaily(String cron, @Nullable String calendar) throws IOException {
+    void theRunsKnowAScheduleThatIsNotDaily(String cron, String calendar) throws IOException {
         String manifests = helm.withChart(
                         VALUES.replace("stateClaim: north-state", "schedule: \"" + cron + "\""), "template", "fleet")
                 .orFail();
 
         assertThat(manifests.replace("'", "").lines().map(String::strip).filter(line -> line.startsWith("calendar: ")))
-                .containsExactlyElementsOf(
-                        Stream.ofNullable(calendar).map("calendar: "::concat).toList());
+                .containsExactlyElementsOf(Stream.of(calendar)
+                        .filter(text -> !text.isEmpty())
+                        .map("calendar: "::concat)
+                        .toList());
     }
 
     @Test

@@ -170,7 +170,11 @@ class NotificationsTest {
         Files.move(fixture.repository(), folder.resolve("elsewhere"));
         assertThat(jangada("schedule", "run").code()).isNotZero();
 
-        assertThat(messages()).containsExactly("missed-backup problem", "damage problem", "scheduled-run problem");
+        assertThat(messages())
+                .containsExactly("missed-backup problem", "damage problem", "scheduled-run problem", "backups problem");
+        assertThat(webhook.requests().get(2).json().get("text").asText())
+                .as("the run has failed for another reason, which must not hide the repository")
+                .contains(folder.resolve("kubeconfig").toString());
     }
 
     @Test

@@ -145,7 +145,10 @@ public final class Outbox {
      * @param others the files of all outboxes of this user
      */
     public void claim(Owner owner, List<Path> others) {
-        var _ = file.update(state -> state.owner = Optional.of(owner));
+        var _ = file.update(state -> {
+            state.owner = Optional.of(owner);
+            return true;
+        });
         for (Path path : others) {
             var other = new StateFile(path, warnings);
             State former = other.peek();
