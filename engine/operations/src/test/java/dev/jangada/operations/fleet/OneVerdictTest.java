@@ -6,6 +6,7 @@ import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.MonthReport;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.holds.Hold;
@@ -42,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -250,7 +252,7 @@ class OneVerdictTest {
     void thePermittedAgeFollowsFromTheCalendar(String fields, int night, int hours) throws IOException {
         configure("volumes: {timeout: 1h}\n");
         schedule(fields);
-        var _ = nights.backUpWith(night, "data");
+        Backup backup = nights.backUpWith(night, "data");
         now = StoredNights.night(night);
         publisher().runEnded(run(), status());
 
@@ -260,6 +262,19 @@ class OneVerdictTest {
         var metrics = new PrometheusText(NAME);
         StatusMetrics.add(status(), metrics);
         assertThat(metrics.toString()).contains("jangada_backup_max_age_seconds{cluster=\"cais\"} " + hours * 3600);
+
+        assertThat(MonthReport.of(
+                                NAME,
+                                YearMonth.from(now.atZone(ZoneOffset.UTC)),
+                                ZoneOffset.UTC,
+                                List.of(backup),
+                                List.of(),
+                                Optional.of(cluster().settings().schedule()::maxAgeOf),
+                                now.plusSeconds(1))
+                        .gaps()
+                        .getLast()
+                        .from())
+                .isEqualTo(now);
 
         now = now.plusSeconds(1);
         assertThat(status().has(FindingType.BACKUP_TOO_OLD)).isTrue();

@@ -145,6 +145,21 @@ class AlarmsTest {
     }
 
     @Test
+    void anApiServerThatIsDownIsOneMessage() throws IOException {
+        machine.choices.hasEtcd = false;
+        machine.choices.hasVolumes = false;
+        assertThat(night()).isEmpty();
+        Path kubeconfig = machine.folder.resolve("kubeconfig");
+        String working = Files.readString(kubeconfig);
+
+        try (FakeServer down = FakeServer.http(time, _ -> new FakeServer.Response(500, "{}"))) {
+            Files.writeString(kubeconfig, working.replaceFirst("http[^\"]+", down.url()));
+            assertThat(night()).containsExactly("cluster problem");
+            assertThat(last("text")).contains("The create step failed");
+        }
+    }
+
+    @Test
     void switchingVolumesOffEndsTheirAlarmAtOnce() {
         FakeVolume volume = cluster.volume(FakeCluster.DATA_VOLUMES.getFirst());
         machine.choices.hosts = FakeCluster.HOSTS.stream()
