@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -297,6 +298,27 @@ final class ChartTest {
         assertThat(helm.withChart(VALUES.replace("recorder: true", "recorder: " + recorder), "template", "fleet")
                         .orFail())
                 .containsOnlyOnce("expectRecorder: " + setting);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            30 4 * * 1-5     | Mon,Tue,Wed,Thu,Fri *-*-* 4:30 Etc/UTC
+            0 */6 * * SUN,wed | Sun,Wed *-*-* 0/6:0 Etc/UTC
+            0 3 */2 * *      | *-*-1/2 3:0 Etc/UTC
+            @monthly         | *-*-1 0:0 Etc/UTC
+            30 4 * * *       | ''
+            30 4 1 * 1       | ''
+            """)
+    void theRunsKnowAScheduleThatIsNotDaily(String cron, String calendar) throws IOException {
+        String manifests = helm.withChart(
+                        VALUES.replace("stateClaim: north-state", "schedule: \"" + cron + "\""), "template", "fleet")
+                .orFail();
+
+        assertThat(manifests.replace("'", "").lines().map(String::strip).filter(line -> line.startsWith("calendar: ")))
+                .containsExactlyElementsOf(Stream.of(calendar)
+                        .filter(text -> !text.isEmpty())
+                        .map("calendar: "::concat)
+                        .toList());
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.KnownDamage;
 import dev.jangada.repository.record.SnapshotLosses;
 import java.util.Comparator;

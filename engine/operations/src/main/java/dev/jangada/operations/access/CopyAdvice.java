@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells what to do with a copy, in commands that work in any directory. */
 public record CopyAdvice(UserSettings settings) {

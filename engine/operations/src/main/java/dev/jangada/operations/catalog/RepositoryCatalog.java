@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class RepositoryCatalog {
     private final Repository repository;
     private final Map<Id, Snapshot> snapshots;
+    private final Map<Id, Snapshot> vanished;
     private final List<Problem> damaged;
     private final List<VolumeRuns.Entry> runs;
     private final Map<String, VolumeHistory> histories = new HashMap<>();
@@ -50,7 +52,13 @@ public final class RepositoryCatalog {
         this.repository = repository;
         this.snapshots = snapshots;
         this.damaged = List.copyOf(damaged);
-        this.runs = VolumeRuns.list(snapshots, Optional.empty());
+        // A vanished record still says which volume data a restore must use, so that it does not take older data
+        // unnoticed.
+        this.vanished = repository.record().lossesIfMissed().vanished();
+        this.runs = Stream.of(snapshots, vanished)
+                .flatMap(some -> VolumeRuns.list(some, Optional.empty()).stream())
+                .sorted(Comparator.comparing(VolumeRuns.Entry::time))
+                .toList();
     }
 
     /**
@@ -196,7 +204,9 @@ public final class RepositoryCatalog {
             // Another process may have removed backups with their volume data between the two listings.
             Set<Id> existing = repository.snapshots().ids();
             losses.keySet().retainAll(existing);
-            losses.values().forEach(list -> list.removeIf(loss -> !existing.contains(loss.run())));
+            losses.values()
+                    .forEach(list ->
+                            list.removeIf(loss -> !existing.contains(loss.run()) && !vanished.containsKey(loss.run())));
         }
         return MissingVolumes.of(losses);
     }

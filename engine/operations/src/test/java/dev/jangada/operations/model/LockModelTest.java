@@ -1,6 +1,7 @@
 package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
@@ -9,6 +10,7 @@ import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -176,6 +179,12 @@ class LockModelTest {
             snapshots.forEach(disk::remove);
             assertThat(life.alarms.status().has(FindingType.FILES_HIDDEN)).isTrue();
 
+            assertThatThrownBy(() -> life.machine.run(Commands::prune))
+                    .isInstanceOfSatisfying(
+                            Problem.class, problem -> assertThat(problem.code()).isEqualTo("snapshots-vanished"));
+            assertThat(disk.files()).containsKeys(packs.toArray(String[]::new));
+            var _ = life.machine.run(Commands::acceptLosses);
+
             for (int i = 0; i < 2; i++) {
                 life.time.pass(Duration.ofDays(40));
                 var _ = life.machine.run(Commands::prune);
@@ -187,6 +196,27 @@ class LockModelTest {
                             .map(Map.Entry::getKey))
                     .containsAll(snapshots)
                     .containsAll(packs);
+        });
+    }
+
+    @Test
+    void deletedFilesStayLockedUntilTheUserDecides() throws IOException {
+        live(SEED, (life, locks) -> {
+            FakeDisk disk = life.machine.disk;
+            List<String> deleted = disk.files().keySet().stream()
+                    .filter(path -> path.matches(".*(snapshots|data|index)/.*"))
+                    .toList();
+            deleted.forEach(disk::remove);
+            life.time.pass(Duration.ofDays(25));
+
+            var _ = life.machine.run(Commands::protect);
+
+            Instant later = life.time.now().plus(LockModel.PERIOD);
+            Map<String, List<FakeBucket.Stored>> versions = locks.bucket.all();
+            assertThat(deleted)
+                    .allMatch(path -> Objects.requireNonNull(versions.get(path))
+                            .getFirst()
+                            .isLockedAt(later));
         });
     }
 
