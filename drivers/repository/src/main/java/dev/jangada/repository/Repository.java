@@ -412,9 +412,11 @@ public final class Repository implements AutoCloseable {
      * @return what was accepted
      */
     public SnapshotLosses acceptLosses() {
-        requireSame();
-        try (var _ = locks().lockShared()) {
+        Optional<RepositoryLock> lock = lockForReading();
+        try {
             return record.accept();
+        } finally {
+            lock.ifPresent(RepositoryLock::close);
         }
     }
 

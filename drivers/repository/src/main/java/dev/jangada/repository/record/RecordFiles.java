@@ -11,7 +11,6 @@ import dev.jangada.repository.backend.Payload;
 import dev.jangada.repository.backend.rest.RestMessage;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.documents.BulkDeletion;
-import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.StatusFile;
 import dev.jangada.repository.format.Id;
@@ -31,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the files of one record, in the storage and in a copy on this machine. Thread-safe. */
@@ -84,7 +84,7 @@ public final class RecordFiles {
     synchronized RecordState read() {
         readLocal();
         for (int listings = 1; ; listings++) {
-            Set<Id> listed = Set.copyOf(unlessDenied(() -> storage.list(kind), List.of()));
+            Set<Id> listed = Set.copyOf(unlessRefused(() -> storage.list(kind), List.of()));
             Predicate<Id> isNeeded = RecordState.replacedBy(known.values())
                     .or(known::containsKey)
                     .negate();
@@ -98,15 +98,16 @@ public final class RecordFiles {
         }
     }
 
+    /** A file that cannot be read counts as damaged. */
     private void load(Id name) {
         try {
-            known.put(name, RecordFile.parse(name, storage.backend().load(handle(name)), storage.key()));
-        } catch (MalformedException | MissingFileException countsAsDamaged) {
-            return;
-        } catch (Problem problem) {
-            if (!BackendErrors.isPermissionDenied(problem)) {
-                var _ = DamageReason.ofOrThrow(problem);
+            Optional<byte[]> bytes =
+                    unlessRefused(() -> Optional.of(storage.backend().load(handle(name))), Optional.empty());
+            if (bytes.isPresent()) {
+                known.put(name, RecordFile.parse(name, bytes.get(), storage.key()));
             }
+        } catch (MalformedException | MissingFileException damaged) {
+            return;
         }
     }
 
@@ -165,30 +166,34 @@ public final class RecordFiles {
     }
 
     private boolean isAnnounced() {
-        return unlessDenied(
+        return unlessRefused(
                 () -> StatusFile.load(storage.backend()::load, name() + ".json").isPresent(), false);
     }
 
     /** Stores the status document that outlasts the files, unless it exists. */
     void announce() {
         if (!isAnnounced()) {
-            var _ = isAccepted(() -> StatusFile.save(
-                    storage.backend(),
-                    name() + ".json",
-                    "{\"formatVersion\":1}",
-                    storage.key().derive("jangada status")));
+            try {
+                StatusFile.save(
+                        storage.backend(),
+                        name() + ".json",
+                        "{\"formatVersion\":1}",
+                        storage.key().derive("jangada status"));
+            } catch (Problem savedWithTheNextCheckpoint) {
+                return;
+            }
         }
     }
 
     /**
-     * Adds a file. If the storage cannot hold a record, only this machine has it.
+     * Adds a file. If the storage has no record and refuses to hold one, only this machine has it.
      *
      * @throws Problem if it fails otherwise; then the file does not count
      */
     synchronized void add(RecordFile file) {
         keepsLocalCopy = true;
         var listed = new HashSet<>(last().listed());
-        if (isAccepted(() -> storage.backend().save(handle(file.name()), Payload.of(file.bytes())))) {
+        if (isSaved(file, listed.isEmpty())) {
             listed.add(file.name());
             if (file.isCheckpoint()) {
                 announce();
@@ -216,6 +221,15 @@ public final class RecordFiles {
                 .forEach(this::add);
     }
 
+    /** Drops the files that only this machine has. */
+    synchronized void dropLocal() {
+        RecordState before = last();
+        known.keySet().retainAll(before.listed());
+        var _ = remember(before.listed());
+        local.ifPresent(directory -> writeLocal(
+                directory, before.files().stream().map(RecordFile::name).collect(Collectors.toSet())));
+    }
+
     private void deleteReplaced(RecordFile checkpoint, Set<Id> listed) {
         List<Id> replaced = listed.stream()
                 .filter(RecordState.replacedBy(List.of(checkpoint)))
@@ -230,23 +244,29 @@ public final class RecordFiles {
     }
 
     /** Earlier releases worked with permissions and servers that allow only restic's directories. */
-    private static boolean isAccepted(Runnable save) {
-        return unlessDenied(
-                () -> {
-                    save.run();
-                    return true;
-                },
-                false);
-    }
-
-    private static <T> T unlessDenied(Supplier<T> request, T otherwise) {
+    private boolean isSaved(RecordFile file, boolean mayBeRefused) {
         try {
-            return request.get();
+            storage.backend().save(handle(file.name()), Payload.of(file.bytes()));
+            return true;
         } catch (Problem problem) {
-            if (BackendErrors.isPermissionDenied(problem) || problem.message() == RestMessage.REST_NO_SUBDIRECTORIES) {
-                return otherwise;
+            if (mayBeRefused
+                    && (BackendErrors.isPermissionDenied(problem)
+                            || problem.is(RestMessage.REST_NO_SUBDIRECTORIES, RestMessage.REST_REFUSED))) {
+                return false;
             }
             throw problem;
+        }
+    }
+
+    /** A record that cannot be read counts as lost, and must never keep anybody from reading backups. */
+    private static <T> T unlessRefused(Supplier<T> read, T otherwise) {
+        try {
+            return read.get();
+        } catch (Problem problem) {
+            if (problem.isTransient()) {
+                throw problem;
+            }
+            return otherwise;
         }
     }
 }

@@ -64,8 +64,10 @@ public final class RecordOfSnapshots {
     /** Notes that a reader has gone on without some snapshots, so that nothing is deleted on the basis of what it has seen. */
     public void missed(Collection<Id> ids) {
         if (!ids.isEmpty()) {
-            missed.addAll(ids);
-            record.ifPresent(RecordFiles::read);
+            Set<Id> before = recorded();
+            Set<Id> now = record.map(files -> files.read().snapshots()).orElse(before);
+            // The others were removed on purpose in the meantime.
+            ids.stream().filter(id -> now.contains(id) || !before.contains(id)).forEach(missed::add);
         }
     }
 
@@ -340,11 +342,50 @@ public final class RecordOfSnapshots {
                         throw new Problem(ExitCode.FAILED, RepositoryMessage.LISTING_INCOMPLETE, location());
                     }
                     if (!found.losses().isEmpty()) {
-                        checkpoint(files, found.existing());
+                        accept(files, found.existing());
                     }
                     return found.losses();
                 })
                 .orElse(SnapshotLosses.NONE);
+    }
+
+    /** A user who may only read can still accept what only this machine has missed. */
+    private void accept(RecordFiles files, Set<Id> existing) {
+        try {
+            checkpoint(files, existing);
+        } catch (Problem problem) {
+            if (!BackendErrors.isPermissionDenied(problem)) {
+                throw problem;
+            }
+            files.dropLocal();
+            if (!losses().isEmpty()) {
+                throw problem;
+            }
+        }
+    }
+
+    /** A file of the record, which a witness outside the storage can remember. */
+    public record Position(Id file, long generation) {}
+
+    /** Where the storage has recorded a snapshot, if it has. */
+    public Optional<Position> positionOf(Id snapshot) {
+        return record.flatMap(files -> files.last().positionOf(snapshot));
+    }
+
+    /** Whether the storage was set back to before a position. */
+    public boolean isBefore(Position earlier) {
+        return record.filter(
+                        files -> files.last().lacks(earlier) && files.read().lacks(earlier))
+                .isPresent();
+    }
+
+    /** Records snapshots that the storage has had before it was set back, so that they count as vanished. */
+    public void expect(Map<Id, Snapshot> lost) {
+        record.ifPresent(files -> {
+            RecordFile.Builder update = files.newFile();
+            lost.forEach((id, snapshot) -> update.add(id, snapshot.bytes()));
+            files.add(update.update(files.last().generation(), List.of()));
+        });
     }
 
     private void checkpoint(RecordFiles files, Set<Id> existing) {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -63,6 +64,21 @@ record RecordState(List<RecordFile> files, Set<Id> listed, boolean isDamaged, Se
     /** The generation of the newest checkpoint; 0 without one. */
     long generation() {
         return generation(files);
+    }
+
+    /** Where the record has a snapshot; empty unless that is a file in the storage. */
+    Optional<RecordOfSnapshots.Position> positionOf(Id snapshot) {
+        return files.stream()
+                .filter(file -> listed.contains(file.name()) && file.stored().anyMatch(snapshot::equals))
+                .findFirst()
+                .map(file -> new RecordOfSnapshots.Position(file.name(), file.generation()));
+    }
+
+    /** Whether the record neither has nor replaces a file that it had earlier. */
+    boolean lacks(RecordOfSnapshots.Position earlier) {
+        return earlier.generation() >= generation() - HISTORY_GENERATIONS
+                && !replacedBy(files).test(earlier.file())
+                && files.stream().map(RecordFile::name).noneMatch(earlier.file()::equals);
     }
 
     boolean hasCheckpoint() {

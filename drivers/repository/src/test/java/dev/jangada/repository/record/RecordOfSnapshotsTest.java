@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.concurrent.Workers;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.FaultyBackend;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.lock.LockTiming;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.play.FileTree;
 import dev.jangada.repository.play.Play;
 import dev.jangada.repository.play.Restic;
@@ -104,6 +108,14 @@ class RecordOfSnapshotsTest {
         }
     }
 
+    private void setBackTo(List<Path> earlier) throws IOException {
+        for (Path file : files("")) {
+            if (!earlier.contains(file)) {
+                Files.delete(file);
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "workstation"})
     void aVanishedSnapshotKeepsItsDataAndIsPutBack(String machine) throws IOException {
@@ -180,17 +192,47 @@ class RecordOfSnapshotsTest {
         on("workstation", this::save);
         List<Path> earlier = files("");
         Id lost = on("workstation", this::save);
-        for (Path file : files("")) {
-            if (!earlier.contains(file)) {
-                Files.delete(file);
-            }
-        }
+        setBackTo(earlier);
         for (int night = 0; night < 3; night++) {
             on("", this::save);
             on("", RecordOfSnapshotsTest::prune);
         }
 
         assertThat(losses("workstation").vanished()).containsOnlyKeys(lost);
+    }
+
+    @Test
+    void aMachineThatMayOnlyReadCanAcceptWhatOnlyItHasMissed() throws IOException {
+        on("", this::save);
+        List<Path> earlier = files("");
+        Id lost = on("", this::save);
+        assertThat(losses("puller").isEmpty()).isTrue();
+        setBackTo(earlier);
+        var readOnly = new FaultyBackend(new LocalBackend(storage), (what, handle) -> {
+            if (what.equals("save")) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.READ_ONLY, handle);
+            }
+        });
+
+        try (Repository repository =
+                Repository.open(readOnly, Play.passphrase(), Play.options().withRecords(folder.resolve("puller")))) {
+            assertThat(repository.acceptLosses().vanished()).containsOnlyKeys(lost);
+            assertThat(losses("puller").isEmpty()).isTrue();
+
+            delete("snapshots");
+            assertThatThrownBy(repository::acceptLosses).satisfies(problem("read-only"));
+        }
+    }
+
+    @Test
+    void aRecordThatCannotBeListedStopsPrunesAndNoReader() throws IOException {
+        Id id = on("", this::save);
+        delete("record");
+        Files.delete(storage.resolve("record/index"));
+        Files.createFile(storage.resolve("record/index"));
+
+        assertThat(on("", repository -> repository.snapshots().all()).keySet()).containsExactly(id);
+        assertPruneRefuses("");
     }
 
     /** After 100 generations, the checkpoints no longer name the files that the absent machine has. */

@@ -148,7 +148,7 @@ public enum FindingType {
     DAMAGE_FOUND(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "repository").of(Layer.VERIFICATION)),
     SNAPSHOTS_VANISHED(
-            degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "vanished").of(Layer.VERIFICATION)),
+            degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "backups").of(Layer.VERIFICATION)),
     SNAPSHOTS_DAMAGED(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "snapshots").of(Layer.VERIFICATION)),
     VERIFICATION_FAILED(

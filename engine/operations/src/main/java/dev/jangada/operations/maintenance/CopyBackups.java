@@ -183,6 +183,11 @@ public final class CopyBackups {
             Optional<LocalizedMessage> vanished = target.name()
                     .flatMap(_ ->
                             new RecordedSnapshots(cluster, opened).vanished().list());
+            if (isAll && target.name().isPresent() && !wanted.isEmpty()) {
+                var witness = new SourceWitness(source, opened);
+                witness.compare();
+                witness.remember(wanted.getLast());
+            }
             ExpiredData expired = isAll && target.name().isPresent() ? ExpiredData.in(opened) : ExpiredData.NONE;
             Result result = transfer(new Transfer(catalog, opened, whose, wanted, isAll, expired, listener));
             for (String name : whose.isPresent() ? formerNames(catalog, wanted) : List.<String>of()) {

@@ -28,6 +28,7 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
                 new Episode("COPY_KEEPS_MORE", _ -> keepsMore()),
                 new Episode("COPY_VANISHES", _ -> vanishes()),
                 new Episode("HEALED_FROM_COPY", _ -> healed()),
+                new Episode("SET_BACK_IN_A_POD", _ -> setBackInAPod()),
                 new Episode("APPEND_ONLY_COPY", _ -> appendOnly()),
                 new Episode("HOLD_IN_NEW_REPOSITORY", _ -> holdInNewRepository()));
     }
@@ -146,6 +147,29 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
         assertThat(life.model.first.backups).containsOnlyKeys(backups);
         Action.PRUNE.run(life);
         Action.CHECK.run(life);
+    }
+
+    /** Only the copy can show what the first repository has had. */
+    private void setBackInAPod() {
+        life.hasKills = false;
+        copy.rules.keepLast = 3;
+        life.night();
+        FakeDisk earlier = life.machine.disk.copy();
+        life.night();
+        Id newest = life.model.first.backups.lastEntry().getKey();
+        life.machine.disk.setBackTo(earlier);
+        Folders.restore(life.machine.home().resolve(".local/state/jangada/records"), Map.of());
+        life.faults.add(Fault.SET_BACK);
+        life.model.damage = Model.Damage.UNNOTICED;
+        life.check(Effect.DAMAGES);
+
+        life.night();
+        assertThat(life.step("repository repair", Effect.ADDS, Commands::repair))
+                .as("guarantee 6: the copy has what was lost")
+                .isTrue();
+        assertThat(life.model.first.backups).containsKey(newest);
+        life.model.damage = Model.Damage.NONE;
+        life.endFaults();
     }
 
     private void appendOnly() {

@@ -207,7 +207,10 @@ final class Model {
                             .as("guarantee 1: %s restores the last data of %s", asOf, volume)
                             .isEqualTo(volumeTruth.last(volume, restorer.volumes()));
                 }
-                restored.ifPresent(files -> volumes.put(volume, files));
+                // Newer data that a fault has taken may return, or be in a copy.
+                if (damage == Damage.NONE || volumeTruth.isLastListed(volume, restorer.volumes())) {
+                    restored.ifPresent(files -> volumes.put(volume, files));
+                }
             } catch (Problem problem) {
                 assertThat(damage)
                         .as("guarantee 1: %s", problem.in(Locale.ENGLISH))

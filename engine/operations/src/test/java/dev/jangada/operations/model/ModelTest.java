@@ -27,7 +27,11 @@ class ModelTest extends SimulatedLives {
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {
-        liveWithCopy(FIRST_SEED, List.of(List.of("COPY_KEEPS_LESS"), List.of("HEALED_FROM_COPY", "APPEND_ONLY_COPY")));
+        liveWithCopy(
+                FIRST_SEED,
+                List.of(
+                        List.of("COPY_KEEPS_LESS", "SET_BACK_IN_A_POD"),
+                        List.of("HEALED_FROM_COPY", "APPEND_ONLY_COPY")));
     }
 
     @Test
@@ -36,7 +40,7 @@ class ModelTest extends SimulatedLives {
         liveWithCopy(
                 newSeed(),
                 List.of(
-                        List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "APPEND_ONLY_COPY"),
+                        List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "SET_BACK_IN_A_POD", "APPEND_ONLY_COPY"),
                         List.of("COPY_KEEPS_MORE", "HEALED_FROM_COPY", "HOLD_IN_NEW_REPOSITORY")));
     }
 

@@ -37,6 +37,15 @@ final class VolumeTruth {
         return existing(volume, listed).map(Stored::files).reduce((_, later) -> later);
     }
 
+    /** Whether the last backup that was ever made of a volume still exists. */
+    boolean isLastListed(String volume, VolumeCatalog listed) {
+        return stored.sequencedValues().reversed().stream()
+                .filter(one -> one.volume().equals(volume))
+                .findFirst()
+                .map(Stored::files)
+                .equals(last(volume, listed));
+    }
+
     /** Whether the dates of all data of a volume can be compared with the current one. */
     boolean isDatedRight(String volume, VolumeCatalog listed, Truth now) {
         return !now.suspect().contains("clock") && existing(volume, listed).allMatch(Stored::hadRightClock);
