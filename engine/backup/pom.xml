@@ -52,7 +52,6 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>kube-cluster</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -32,7 +32,7 @@ final class NightsBench {
                     volumes: true
                     schedule: {maxAge: 500w}
                     retention: {keepLast: %d}
-                            """.formatted(
+                    """.formatted(
                                     RepositoryCommands.CLUSTER,
                                     cluster.kubeconfig(),
                                     cluster.etcd().endpoint(),
