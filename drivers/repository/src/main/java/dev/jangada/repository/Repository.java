@@ -44,7 +44,6 @@ import dev.jangada.repository.versions.Renewal;
 import dev.jangada.repository.versions.VersionedBucket;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -108,15 +107,15 @@ public final class Repository implements AutoCloseable {
         return new Repository(view, opening, options, null, Set.of(), view, Optional.empty());
     }
 
-    /** A clone at another location has the same ID, and goes its own way. */
     private static RecordFiles recordFiles(
             Backend direct, UnlockedRepository opening, RepositoryOptions options, FileKind kind) {
-        String name = opening.configuration().id().substring(0, 8) + "-"
-                + Id.of(direct.location().getBytes(StandardCharsets.UTF_8)).brief();
+
         return new RecordFiles(
                 new EncryptedFiles(direct, opening.key()),
                 kind,
-                options.records().map(directory -> directory.resolve(name)));
+                options.records()
+                        .map(records -> RecordFiles.directoryOf(records, direct.location())
+                                .resolve(opening.configuration().id().substring(0, 8))));
     }
 
     /** @param toldDamaged what a process without the outer repository was told of its damage log */

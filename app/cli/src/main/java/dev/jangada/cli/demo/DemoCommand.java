@@ -44,8 +44,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SampleFiles sample = SampleFiles.unpack(
-                jangada.folders().cache(),
-                chapter == DemoChapter.MOMENT ? SampleFiles.WITH_CHANGES : SampleFiles.BACKUP_ONLY);
+                jangada.folders(), chapter == DemoChapter.MOMENT ? SampleFiles.WITH_CHANGES : SampleFiles.BACKUP_ONLY);
         var tour = new Tour(jangada.terminal(), commands, sample);
         try {
             switch (chapter) {

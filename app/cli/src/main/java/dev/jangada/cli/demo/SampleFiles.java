@@ -3,6 +3,8 @@ package dev.jangada.cli.demo;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.Directories;
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.UserFolders;
+import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
@@ -51,15 +53,14 @@ record SampleFiles(Path folder) {
     /**
      * Unpacks the files into the cache folder, so that the commands of the tour can be repeated later.
      *
-     * @param caches where they lie
-     * @param repository {@link #BACKUP_ONLY} or {@link #WITH_CHANGES}
+     *  @param repository {@link #BACKUP_ONLY} or {@link #WITH_CHANGES}
      * @throws Problem if they cannot be written
      */
-    static SampleFiles unpack(Path caches, String repository) {
-        Path folder = caches.resolve("jangada").resolve("demo");
+    static SampleFiles unpack(UserFolders folders, String repository) {
+        Path folder = folders.cache().resolve("jangada").resolve("demo");
         try {
             PrivateFiles.createDirectories(folder);
-            Directories.delete(folder.resolve(REPOSITORY));
+            RepositoryOpener.deleteSample(folders, folder.resolve(REPOSITORY));
             try (var packed = new ZipInputStream(resource(repository))) {
                 for (ZipEntry entry = packed.getNextEntry(); entry != null; entry = packed.getNextEntry()) {
                     Path file = folder.resolve(entry.getName());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
+import dev.jangada.files.UserFolders;
 import dev.jangada.problem.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,7 +33,9 @@ class RecordedSampleTest {
 
     @BeforeAll
     static void unpack() {
-        sample = SampleFiles.unpack(folder, SampleFiles.WITH_CHANGES);
+        sample = SampleFiles.unpack(
+                new UserFolders(Map.of("XDG_CACHE_HOME", folder.toString(), "XDG_STATE_HOME", folder.toString())),
+                SampleFiles.WITH_CHANGES);
         CheapKey.replaceIn(Path.of(sample.file("repository")), "sample");
     }
 

@@ -113,7 +113,7 @@ class CopiesTest {
                 .containsPattern("jangada_copy_failing.*copy=\"usb\"} 0");
         assertThat(first.repository().resolve("status"))
                 .as("the report of the machine that backs up")
-                .doesNotExist();
+                .isDirectoryNotContaining(file -> !file.endsWith("record.json"));
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class RecordFile {
     private final EncryptionKey key;
     private final Id name;
     private final boolean isCheckpoint;
+    private final boolean isIncomplete;
     private final long generation;
     private final List<Block> blocks = new ArrayList<>();
     private final List<Id> removed;
@@ -47,6 +48,7 @@ public final class RecordFile {
         this.key = key;
         this.name = Id.of(bytes);
         this.isCheckpoint = header.path("checkpoint").asBoolean();
+        this.isIncomplete = header.path("incomplete").asBoolean();
         this.generation = header.path("generation").asLong();
         this.removed = ids(header.path("removed"));
         header.path("replaces")
@@ -92,6 +94,11 @@ public final class RecordFile {
     /** Whether it has all snapshots, and not only the changes since a checkpoint. */
     public boolean isCheckpoint() {
         return isCheckpoint;
+    }
+
+    /** Whether it says that the storage has lost files of the record. */
+    public boolean isIncomplete() {
+        return isIncomplete;
     }
 
     /** The number of this checkpoint, or of the one that this update follows. */
@@ -182,6 +189,12 @@ public final class RecordFile {
         /** Ends the file as an update of the checkpoint with a generation. */
         public synchronized RecordFile update(long generation, Collection<Id> removed) {
             removed.stream().map(Id::toString).forEach(header.putArray("removed")::add);
+            return build(false, generation);
+        }
+
+        /** Ends the file as an update which says that the storage has lost files of the record. */
+        public synchronized RecordFile incomplete(long generation) {
+            header.put("incomplete", true);
             return build(false, generation);
         }
 

@@ -19,6 +19,7 @@ import dev.jangada.repository.format.RecordFile;
 import dev.jangada.repository.versions.OldVersions;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the files of one record, in the storage and in a copy on this machine. Thread-safe. */
@@ -38,10 +40,14 @@ public final class RecordFiles {
 
     private static final int MAX_LISTINGS = 3;
 
+    /** Ends the name of a local file that the storage has never had, so that its absence there is no loss. */
+    private static final String PENDING = ".pending";
+
     private final EncryptedFiles storage;
     private final FileKind kind;
     private final Optional<Path> local;
     private final Map<Id, RecordFile> known = new ConcurrentHashMap<>();
+    private final Set<Id> pending = new HashSet<>();
     private @Nullable RecordState state;
     private boolean keepsLocalCopy;
 
@@ -56,6 +62,11 @@ public final class RecordFiles {
         this.storage = storage;
         this.kind = kind;
         this.local = local.map(directory -> directory.resolve(name()));
+    }
+
+    /** Where a machine keeps the records of a location. A clone at another one has the same ID, and goes its own way. */
+    public static Path directoryOf(Path records, String location) {
+        return records.resolve(Id.of(location.getBytes(StandardCharsets.UTF_8)).brief());
     }
 
     private String name() {
@@ -92,22 +103,28 @@ public final class RecordFiles {
                     listed.stream().filter(isNeeded).toList(), storage.backend().connections(), this::load);
             // A listed file is missing if another client has just replaced it.
             RecordState read = remember(listed);
-            if (!read.isDamaged() || listings == MAX_LISTINGS) {
+            if (!read.isDamaged()) {
                 return read;
+            }
+            if (listings == MAX_LISTINGS) {
+                return remember(
+                        Stream.concat(listed.stream(), read.missing().stream().filter(this::load))
+                                .collect(Collectors.toSet()));
             }
         }
     }
 
-    /** A file that cannot be read counts as damaged. */
-    private void load(Id name) {
+    /** Returns whether the file could be read. */
+    private boolean load(Id name) {
         try {
             Optional<byte[]> bytes =
                     unlessRefused(() -> Optional.of(storage.backend().load(handle(name))), Optional.empty());
             if (bytes.isPresent()) {
                 known.put(name, RecordFile.parse(name, bytes.get(), storage.key()));
             }
+            return bytes.isPresent();
         } catch (MalformedException | MissingFileException damaged) {
-            return;
+            return false;
         }
     }
 
@@ -120,18 +137,23 @@ public final class RecordFiles {
                 && known.values().containsAll(state.files())) {
             return state;
         }
-        state = RecordState.of(known.values(), listed);
+        pending.removeAll(listed);
+        state = RecordState.of(known.values(), listed, pending);
         known.values().retainAll(new HashSet<>(state.files()));
         local.filter(_ -> keepsLocalCopy).ifPresent(directory -> writeLocal(directory, before));
         return state;
     }
 
     private void readLocal() {
-        for (File file : local.map(directory -> directory.toFile().listFiles((_, name) -> Handle.isName(name)))
+        for (File file : local.map(directory ->
+                        directory.toFile().listFiles((_, name) -> Handle.isName(name.replace(PENDING, ""))))
                 .orElse(new File[0])) {
-            Id name = Id.parse(file.getName());
+            Id name = Id.parse(file.getName().replace(PENDING, ""));
             try {
                 if (!known.containsKey(name)) {
+                    if (file.getName().endsWith(PENDING)) {
+                        pending.add(name);
+                    }
                     known.put(name, RecordFile.parse(name, Files.readAllBytes(file.toPath()), storage.key()));
                 }
             } catch (IOException | MalformedException loadedFromTheStorage) {
@@ -144,13 +166,16 @@ public final class RecordFiles {
     private void writeLocal(Path directory, Set<Id> judged) {
         try {
             for (RecordFile file : known.values()) {
-                Path copy = directory.resolve(file.name().toString());
+                Path copy = directory.resolve(file.name() + (pending.contains(file.name()) ? PENDING : ""));
                 if (!Files.exists(copy)) {
                     PrivateFiles.createDirectories(directory);
                     AtomicFile.replace(copy, file.bytes());
                 }
             }
             for (Id name : judged) {
+                if (!known.containsKey(name) || !pending.contains(name)) {
+                    Files.deleteIfExists(directory.resolve(name + PENDING));
+                }
                 if (!known.containsKey(name)) {
                     Files.deleteIfExists(directory.resolve(name.toString()));
                 }
@@ -199,6 +224,8 @@ public final class RecordFiles {
                 announce();
                 deleteReplaced(file, listed);
             }
+        } else {
+            pending.add(file.name());
         }
         known.put(file.name(), file);
         var _ = remember(listed);
@@ -208,16 +235,24 @@ public final class RecordFiles {
     synchronized void addLocally(RecordFile file) {
         keepsLocalCopy = true;
         Set<Id> listed = last().listed();
+        pending.add(file.name());
         known.put(file.name(), file);
         var _ = remember(listed);
     }
 
-    /** Stores the valid files that the storage lacks, the checkpoints last, so that the record never looks more complete than it is. */
+    /**
+     * Stores the valid files that the storage lacks. The record must never look more complete than it is, so the first file says that the
+     * storage has lost some, and the checkpoints come last.
+     */
     synchronized void upload() {
+        if (!last().missing().isEmpty() && last().files().stream().noneMatch(RecordFile::isIncomplete)) {
+            add(newFile().incomplete(last().generation()));
+        }
         RecordState now = last();
         now.files().stream()
                 .filter(file -> !now.listed().contains(file.name()))
-                .sorted(Comparator.comparing(RecordFile::isCheckpoint))
+                .sorted(Comparator.comparing((RecordFile file) -> !file.isIncomplete())
+                        .thenComparing(RecordFile::isCheckpoint))
                 .forEach(this::add);
     }
 

@@ -121,7 +121,7 @@ public final class RecordOfSnapshots {
     private Comparison compare(RecordFiles files) {
         RecordState before = files.readAndKeep();
         Set<Id> existing = list();
-        if (before.hasCheckpoint() && !before.isDamaged() && existing.containsAll(before.snapshots())) {
+        if (before.hasCheckpoint() && !before.isIncomplete() && existing.containsAll(before.snapshots())) {
             return new Comparison(existing, true, SnapshotLosses.NONE);
         }
         boolean isExpected = before.hasCheckpoint() || isExpected(files, existing);
@@ -133,7 +133,7 @@ public final class RecordOfSnapshots {
         Set<Id> unlisted = snapshots.existing(FileKind.SNAPSHOT, absent).keySet();
         existing.addAll(unlisted);
         absent.removeAll(unlisted);
-        boolean isLost = after.isDamaged() || (isExpected && !after.hasCheckpoint());
+        boolean isLost = after.isIncomplete() || (isExpected && !after.hasCheckpoint());
         return new Comparison(existing, unlisted.isEmpty(), new SnapshotLosses(vanished(absent, existing), isLost));
     }
 

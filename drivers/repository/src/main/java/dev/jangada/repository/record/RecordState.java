@@ -17,18 +17,22 @@ import java.util.stream.Stream;
  *
  * @param files the valid ones
  * @param listed the names of all files in the storage
- * @param isDamaged whether a valid file could not be read
+ * @param missing the valid files that the storage has had, and that only this machine still has
+ * @param isDamaged whether a valid file is missing, or could not be read
  * @param snapshots the snapshots that must exist
  */
-record RecordState(List<RecordFile> files, Set<Id> listed, boolean isDamaged, Set<Id> snapshots) {
+record RecordState(List<RecordFile> files, Set<Id> listed, List<Id> missing, boolean isDamaged, Set<Id> snapshots) {
 
     /** For so many generations, a checkpoint can tell whether it includes a file that only some machine still has. */
     private static final int HISTORY_GENERATIONS = 100;
 
     private static final int NAME_DIGITS = 16;
 
-    /** @param known the files of the storage that could be read, and those of this machine */
-    static RecordState of(Collection<RecordFile> known, Set<Id> listed) {
+    /**
+     * @param known the files of the storage that could be read, and those of this machine
+     * @param pending those that the storage has never had
+     */
+    static RecordState of(Collection<RecordFile> known, Set<Id> listed, Set<Id> pending) {
         Predicate<Id> isReplaced = replacedBy(known);
         long oldest = generation(known) - HISTORY_GENERATIONS;
         List<RecordFile> valid = known.stream()
@@ -38,7 +42,11 @@ record RecordState(List<RecordFile> files, Set<Id> listed, boolean isDamaged, Se
         Set<Id> snapshots = valid.stream().flatMap(RecordFile::stored).collect(Collectors.toCollection(HashSet::new));
         valid.forEach(file -> file.removed().forEach(snapshots::remove));
         Set<Id> read = valid.stream().map(RecordFile::name).collect(Collectors.toSet());
-        return new RecordState(valid, listed, !listed.stream().allMatch(isReplaced.or(read::contains)), snapshots);
+        List<Id> missing = read.stream()
+                .filter(name -> !listed.contains(name) && !pending.contains(name))
+                .toList();
+        boolean isDamaged = !missing.isEmpty() || !listed.stream().allMatch(isReplaced.or(read::contains));
+        return new RecordState(valid, listed, missing, isDamaged, snapshots);
     }
 
     /** Tells the names of the files that some others make obsolete. */
@@ -79,6 +87,11 @@ record RecordState(List<RecordFile> files, Set<Id> listed, boolean isDamaged, Se
         return earlier.generation() >= generation() - HISTORY_GENERATIONS
                 && !replacedBy(files).test(earlier.file())
                 && files.stream().map(RecordFile::name).noneMatch(earlier.file()::equals);
+    }
+
+    /** Whether it may lack snapshots. A storage that has lost the files of one machine may have lost those of others too. */
+    boolean isIncomplete() {
+        return isDamaged || files.stream().anyMatch(RecordFile::isIncomplete);
     }
 
     boolean hasCheckpoint() {

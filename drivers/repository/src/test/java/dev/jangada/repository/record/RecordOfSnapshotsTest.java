@@ -11,6 +11,7 @@ import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.FaultyBackend;
+import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
@@ -158,6 +159,47 @@ class RecordOfSnapshotsTest {
         on("workstation", this::save);
 
         assertThat(losses("").vanished()).containsOnlyKeys(lost);
+    }
+
+    /** The laptop's copy of the record is complete in itself, but lacks what the server has added since. */
+    @ParameterizedTest
+    @ValueSource(strings = {"record", "record status"})
+    void theCopyOfOneMachineDoesNotReplaceALostRecord(String directories) throws IOException {
+        on("laptop", this::save);
+        Id lost = on("server", this::save);
+        delete(directories.split(" ", -1));
+        delete("snapshots/" + lost);
+
+        assertPruneRefuses("laptop");
+        on("laptop", this::save);
+        assertPruneRefuses("laptop");
+        assertPruneRefuses("");
+        assertThat(this.<Set<Id>>on("server", repository -> repository.putBack(Set.of(lost))))
+                .containsExactly(lost);
+
+        on("server", Repository::acceptLosses);
+        assertThat(List.of(losses("laptop"), losses("server"), losses(""))).containsOnly(SnapshotLosses.NONE);
+    }
+
+    @Test
+    void aRecordThatTheStorageRefusesIsKeptOnTheMachineAndIsNotLost() throws IOException {
+        var onlyRestic = new FaultyBackend(new LocalBackend(storage), (what, handle) -> {
+            if (what.equals("save") && handle.kind() == FileKind.RECORD) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.READ_ONLY, handle);
+            }
+        });
+        Id id;
+        try (Repository repository =
+                Repository.open(onlyRestic, Play.passphrase(), Play.options().withRecords(folder.resolve("server")))) {
+            id = save(repository);
+        }
+        assertThat(files("record")).isEmpty();
+        assertThat(losses("server")).isEqualTo(SnapshotLosses.NONE);
+
+        delete("snapshots");
+        on("server", this::save);
+        assertThat(losses("").vanished()).containsOnlyKeys(id);
+        assertThat(losses("").isRecordLost()).isFalse();
     }
 
     /** The new backup must not make the repository look like one of an earlier release. */

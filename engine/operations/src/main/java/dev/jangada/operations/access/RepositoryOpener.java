@@ -1,6 +1,8 @@
 package dev.jangada.operations.access;
 
 import dev.jangada.concurrent.Background;
+import dev.jangada.files.Directories;
+import dev.jangada.files.UserFolders;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -14,9 +16,11 @@ import dev.jangada.repository.backend.s3.BucketReader;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.lock.LockWait;
 import dev.jangada.repository.messages.RepositoryMessage;
+import dev.jangada.repository.record.RecordFiles;
 import dev.jangada.repository.versions.OldVersions;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RepositorySettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -446,12 +450,22 @@ public final class RepositoryOpener {
                 .orElse(options);
     }
 
+    private static Path records(UserFolders folders) {
+        return folders.state().resolve("jangada").resolve("records");
+    }
+
+    /** Deletes a sample repository together with what this machine knows of it, so that the next one there does not look set back. */
+    public static void deleteSample(UserFolders folders, Path directory) throws IOException {
+        Directories.delete(directory);
+        Directories.delete(RecordFiles.directoryOf(records(folders), directory.toString()));
+    }
+
     private RepositoryOptions uncachedOptions() {
         RepositoryOptions defaults = user.surroundings().repository();
         return defaults.withIdentity(user.isInPod() ? defaults.identity().disposable() : defaults.identity())
                 .withRetryPolicy(retries())
                 .withLockRegistry(user.folders().state().resolve("jangada").resolve("locks"))
-                .withRecords(user.folders().state().resolve("jangada").resolve("records"))
+                .withRecords(records(user.folders()))
                 .withLockWait(new LockWait(
                         overrides.lockWait(),
                         busy -> user.notices()

@@ -51,8 +51,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The first part of a scheduled run: create, verify, forget, prune. */
@@ -302,7 +300,7 @@ final class BackupSteps implements PartSteps {
     }
 
     private Done forgetNow(RetentionPolicy policy) {
-        Set<Id> made = Stream.ofNullable(newBackup).map(Backup::id).collect(Collectors.toSet());
+        Set<Id> made = newBackup == null ? Set.of() : Set.of(newBackup.id());
         ForgetBackups.Result result = ForgetBackups.plan(
                         cluster.withName(Optional.of(name)),
                         repository.get(),

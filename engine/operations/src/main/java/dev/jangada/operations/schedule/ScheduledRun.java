@@ -101,15 +101,16 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
             copies = Collections.unmodifiableMap(new LinkedHashMap<>(copies));
         }
 
-        /** The exit code of {@code schedule run}. A hold that needs attention counts even if its volume was not due. */
+        /** The exit code of {@code schedule run}. A hold or a loss counts even if no step that was due has come across it. */
         public ExitCode exitCode() {
-            boolean isHeld = status.flatMap(ClusterStatus::backups)
-                    .filter(backups -> backups.holds().stream().anyMatch(Hold::needsAttention))
+            boolean needsAttention = status.flatMap(ClusterStatus::backups)
+                    .filter(backups -> !backups.vanished().isEmpty()
+                            || backups.holds().stream().anyMatch(Hold::needsAttention))
                     .isPresent();
             return ScheduledRun.exitCode(Stream.concat(
                             Stream.concat(parts.values().stream(), copies.values().stream())
                                     .map(RunStatus::exitCode),
-                            Stream.of(isHeld ? ExitCode.INCOMPLETE : ExitCode.DONE))
+                            Stream.of(needsAttention ? ExitCode.INCOMPLETE : ExitCode.DONE))
                     .toList());
         }
     }

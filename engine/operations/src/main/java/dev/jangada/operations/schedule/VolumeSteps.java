@@ -110,9 +110,9 @@ final class VolumeSteps implements PartSteps {
         List<Problem> warnings = Collections.synchronizedList(new ArrayList<>());
         Backup backup = new Backups(repository.get()).find(backupId, Optional.of(name), warnings::add);
         var listener = new VolumeListener() {
-            /** From here on, a retry would stop applications and dump databases again. */
             @Override
             public void progress(VolumeName volume, long doneBytes, long totalBytes) {
+                // From here on, a retry would stop applications and dump databases again.
                 retries.noMore();
             }
 

@@ -110,10 +110,11 @@ record Episode(String name, Consumer<Simulation> story) {
         boolean isRepaired = life.step("repository repair", Effect.ADDS, Commands::repair);
         if (fault == Fault.VANISHED_SNAPSHOTS) {
             life.model.checkIsBack();
-            assertThat(isRepaired)
+            assertThat(isRepaired || life.model.hasLostRecord)
                     .as("guarantee 6: the repair puts back what has vanished")
                     .isTrue();
-        } else if (!isRepaired) {
+        }
+        if (!isRepaired) {
             assertThat(life.step("repository repair --accept-losses", Effect.ADDS, Commands::acceptLosses))
                     .as("guarantee 6: a loss can be accepted")
                     .isTrue();

@@ -187,6 +187,7 @@ enum Fault {
                     disk.remove(name);
                 }
             });
+            life.model.hasLostRecord = kinds.contains(FileKind.RECORD);
             life.model.expectBack();
             return damaged(life);
         }

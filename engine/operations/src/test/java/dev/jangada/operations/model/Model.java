@@ -82,6 +82,9 @@ final class Model {
     private Set<Id> expectedBackups = Set.of();
     private Map<Point, Promise> expectedMoments = Map.of();
 
+    /** Whether files of the record have vanished with the snapshots. Only the user can say that nothing else has. */
+    boolean hasLostRecord;
+
     private final Machine machine;
     private final Random random;
     private final RetentionBounds bounds;

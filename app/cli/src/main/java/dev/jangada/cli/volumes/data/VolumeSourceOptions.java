@@ -2,11 +2,14 @@ package dev.jangada.cli.volumes.data;
 
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +38,11 @@ final class VolumeSourceOptions {
         return from == null
                 ? SourceVolumes.newest(use.cluster(jangada).moments().finder(), repository)
                 : volumes(jangada, repository);
+    }
+
+    /** Why a list may lack volume backups. */
+    Optional<Problem> vanished(Jangada jangada, Repository repository) {
+        return new RecordedSnapshots(use.cluster(jangada), repository).problem();
     }
 
     private SourceName source() {

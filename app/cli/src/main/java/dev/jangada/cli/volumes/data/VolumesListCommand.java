@@ -88,6 +88,7 @@ public final class VolumesListCommand implements Callable<Integer> {
             if (claim == null) {
                 volumes.warnings(found).forEach(jangada.terminal()::warn);
             }
+            source.vanished(jangada, repository).ifPresent(jangada.terminal()::warn);
         }
         return ExitCode.DONE.code();
     }
