@@ -92,6 +92,7 @@ record Maintenance(
                         record.tidy(existing, false);
                     }
                     record.remove(left, () -> left.forEach(this::forget));
+                    record.storePending();
                 }
                 return lock.deletionProblem();
             } catch (Problem e) {
@@ -122,8 +123,7 @@ record Maintenance(
         cached.backend().remove(Handle.of(FileKind.SNAPSHOT, snapshot.toString()));
     }
 
-    /**
-     * See {@link Repository#putBack}. */
+    /** See {@link Repository#putBack}. */
     Set<Id> putBack(Set<Id> ids, PackSelection damaged) {
         try (RepositoryLock lock = locks.lockShared()) {
             Map<Id, Snapshot> wanted = record.snapshots(ids);

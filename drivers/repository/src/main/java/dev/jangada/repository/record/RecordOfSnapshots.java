@@ -283,7 +283,7 @@ public final class RecordOfSnapshots {
     /**
      * Records that snapshots are removed on purpose, and then has them deleted.
      *
-     * @throws Problem if that cannot be recorded; then nothing was deleted. On a full disk, the deletion comes first
+     * @throws Problem if that cannot be recorded; then nothing was deleted. On a full disk, only this machine knows of it until {@link #storePending}, or the next write
      */
     public void remove(Collection<Id> ids, Runnable deletion) {
         if (record.isEmpty() || ids.isEmpty()) {
@@ -303,7 +303,11 @@ public final class RecordOfSnapshots {
             files.addLocally(update);
         }
         deletion.run();
-        ifPossible(files::upload);
+    }
+
+    /** Stores what a full disk has refused, if it fits now. Call it under a lock, so that it does not take the only space for one. */
+    public void storePending() {
+        record.ifPresent(files -> ifPossible(files::upload));
     }
 
     /**

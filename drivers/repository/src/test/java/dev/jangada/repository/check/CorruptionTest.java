@@ -54,6 +54,7 @@ class CorruptionTest {
             first = write(repository, 1, "one").id();
             second = write(repository, 2, "two").id();
         }
+        assertThat(isMissedByTheMachine()).isFalse();
     }
 
     /** Two directories; the file {@code same} is the same in every snapshot. */
@@ -68,11 +69,12 @@ class CorruptionTest {
         }
     }
 
-    /** Without the space that is kept free beside the locks: nothing is in it. */
+    /** Without the space that is kept free beside the locks, and the note that a record exists: nothing is in them. */
     private List<Path> files(String below) throws IOException {
         try (var all = Files.walk(place.resolve(below))) {
             return all.filter(Files::isRegularFile)
                     .filter(file -> !file.startsWith(place.resolve("locks")))
+                    .filter(file -> !file.startsWith(place.resolve("status")))
                     .sorted()
                     .toList();
         }
@@ -110,7 +112,8 @@ class CorruptionTest {
 
     private boolean isFound() {
         try (Repository repository = Play.open(place)) {
-            return !repository.check(PackSelection.all()).isIntact();
+            return !repository.check(PackSelection.all()).isIntact()
+                    || !repository.record().losses().isEmpty();
         } catch (Problem e) {
             assertThat(e.exitCode()).as(e.getMessage()).isEqualTo(ExitCode.CORRUPT);
             assertThat(e.getMessage()).hasLineCount(1).doesNotContain("Source:");
@@ -179,14 +182,19 @@ class CorruptionTest {
     void everyMissingFileIsFound() throws IOException {
         for (Path file : files("")) {
             byte[] sound = Files.readAllBytes(file);
-            // Of a snapshot that is gone nothing is left that could miss it.
-            if (!file.startsWith(place.resolve("snapshots"))) {
-                Files.delete(file);
-                assertThat(file.endsWith("config") ? isNoRepository() : isFound())
-                        .as(file.toString())
-                        .isTrue();
-                Files.write(file, sound);
-            }
+            Files.delete(file);
+            assertThat(file.endsWith("config") ? isNoRepository() : isFound() || isMissedByTheMachine())
+                    .as(file.toString())
+                    .isTrue();
+            Files.write(file, sound);
+        }
+    }
+
+    /** Only a machine that has seen an update of the record can miss it. */
+    private boolean isMissedByTheMachine() {
+        try (Repository repository = Repository.open(
+                new LocalBackend(place), Play.passphrase(), Play.options().withRecords(directory.resolve("state")))) {
+            return !repository.record().losses().isEmpty();
         }
     }
 
