@@ -3,7 +3,6 @@ package dev.jangada.operations.catalog;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.VanishedSnapshots;
-import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -14,11 +13,16 @@ import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares both parts of a repository with their records of the snapshots that must exist. */
-public record RecordedSnapshots(Cluster cluster, Repository repository) {
+/**
+ * Compares both parts of a repository with their records of the snapshots that must exist.
+ *
+ * @param command writes a command that leads to the repository
+ */
+public record RecordedSnapshots(Function<String[], String> command, Repository repository) {
 
     /** The losses of both parts. */
     public VanishedSnapshots vanished() {
@@ -35,12 +39,12 @@ public record RecordedSnapshots(Cluster cluster, Repository repository) {
      * @param volumes has the {@link #volumeLosses}, which were just determined
      */
     public Optional<Problem> problem(OpenDamage volumes) {
-        return vanished(repository.record().losses(), volumes).problem(cluster.hints()::command);
+        return vanished(repository.record().losses(), volumes).problem(command);
     }
 
     /** What has vanished from both parts, and what to do; empty if nothing has. */
     public Optional<Problem> problem() {
-        return vanished().problem(cluster.hints()::command);
+        return vanished().problem(command);
     }
 
     /** The losses of the volume data, with one entry for each volume, as the damage log has them. */

@@ -156,7 +156,7 @@ public final class CheckRepository {
     }
 
     private RecordedSnapshots recorded() {
-        return new RecordedSnapshots(cluster, repository);
+        return new RecordedSnapshots(cluster.hints()::command, repository);
     }
 
     /** Replaces a refusal to delete with one that names what has vanished, and records that for the status. Other problems stay as they are. */

@@ -181,8 +181,9 @@ public final class CopyBackups {
         try {
             // Asked first, because a copy that fills the gaps must not hide that somebody deletes there.
             Optional<LocalizedMessage> vanished = target.name()
-                    .flatMap(_ ->
-                            new RecordedSnapshots(cluster, opened).vanished().list());
+                    .flatMap(_ -> new RecordedSnapshots(cluster.hints()::command, opened)
+                            .vanished()
+                            .list());
             if (isAll && target.name().isPresent() && !wanted.isEmpty()) {
                 var witness = new SourceWitness(source, opened);
                 witness.compare();
@@ -205,7 +206,7 @@ public final class CopyBackups {
             warnings.addAll(new CheckRepository(cluster, opened).reassess());
             if (isAll) {
                 result = result.withLosses(
-                        new RecordedSnapshots(cluster, source).problem(),
+                        new RecordedSnapshots(cluster.hints()::command, source).problem(),
                         target.name().flatMap(name -> lossesOf(opened, name, vanished)));
             }
             warnings.addAll(record.ended(result));
@@ -226,9 +227,8 @@ public final class CopyBackups {
     private Optional<Problem> lossesOf(Repository copy, String name, Optional<LocalizedMessage> before) {
         Function<String[], String> command =
                 words -> new CopyAdvice(cluster.user().settings()).commandIn(name, words);
-        return before.map(list -> new RecordedSnapshots(cluster, copy)
-                        .vanished()
-                        .problem(command)
+        return before.map(list -> new RecordedSnapshots(command, copy)
+                        .problem()
                         .orElseGet(() -> new Problem(ExitCode.INCOMPLETE, UpkeepMessage.COPIED_AGAIN, name, list)))
                 .or(() -> OpenDamage.read(copy)
                         .existing(copy.snapshots().ids())

@@ -86,14 +86,14 @@ public final class RepairRepository {
      * @return what was accepted
      */
     public static VanishedSnapshots acceptLosses(Cluster cluster, Repository repository) {
-        VanishedSnapshots accepted = new RecordedSnapshots(cluster, repository).accept();
+        VanishedSnapshots accepted = new RecordedSnapshots(cluster.hints()::command, repository).accept();
         new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
         cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
         return accepted;
     }
 
     private static Result repair(Cluster cluster, Repository repository, boolean readsEveryPack) {
-        var recorded = new RecordedSnapshots(cluster, repository);
+        var recorded = new RecordedSnapshots(cluster.hints()::command, repository);
         // Nothing can be written without an index. Its repair removes no data, and the trees still say what is needed.
         var indexes = new LinkedHashMap<String, IndexRepair>();
         // Putting snapshots back only adds files.

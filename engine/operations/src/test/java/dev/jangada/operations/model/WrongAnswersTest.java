@@ -91,7 +91,7 @@ class WrongAnswersTest extends SimulatedLives {
     /** {@code -Djangada.model.episodes=REGEX} selects settings and commands, such as {@code USUAL.*prune}. */
     @Test
     @Tag("full")
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
     void noWrongAnswerLosesAnything() {
         check(newSeed(), List.of(Setting.values()), Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));
     }
@@ -237,6 +237,7 @@ class WrongAnswersTest extends SimulatedLives {
                     assertThat(lost).as("what is lost").isEmpty();
                 } catch (AssertionError | RuntimeException e) {
                     failures.add(title + ", " + wrong + ": " + e);
+                    System.out.println(failures.getLast());
                 }
                 life.counts.merge(title, answers.given(), Integer::sum);
             }

@@ -42,7 +42,7 @@ final class VolumeSourceOptions {
 
     /** Why a list may lack volume backups. */
     Optional<Problem> vanished(Jangada jangada, Repository repository) {
-        return new RecordedSnapshots(use.cluster(jangada), repository).problem();
+        return new RecordedSnapshots(use.cluster(jangada).hints()::command, repository).problem();
     }
 
     private SourceName source() {
