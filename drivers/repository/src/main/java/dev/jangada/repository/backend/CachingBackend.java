@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -141,7 +143,7 @@ public final class CachingBackend implements Backend {
             listing.file(name, size);
         });
         if (kind == FileKind.INDEX || kind == FileKind.SNAPSHOT || kind == FileKind.PACK) {
-            deleteOthers(kind, names);
+            deleteOthers(directory.resolve(kind.directory()), names);
         }
     }
 
@@ -259,16 +261,18 @@ public final class CachingBackend implements Backend {
         }
     }
 
-    private void deleteOthers(FileKind kind, Set<String> names) {
-        Path folder = directory.resolve(kind.directory());
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (var files = Files.walk(folder)) {
-            files.filter(Files::isRegularFile)
-                    .filter(file -> !names.contains(String.valueOf(file.getFileName())))
-                    .forEach(file -> file.toFile().delete());
-        } catch (IOException | java.io.UncheckedIOException deletedMeanwhile) {
+    private static void deleteOthers(Path folder, Set<String> names) {
+        // Selected by name first, because reading the attributes of each file would take as long as the listing itself.
+        try (var others =
+                Files.newDirectoryStream(folder, file -> !names.contains(String.valueOf(file.getFileName())))) {
+            for (Path other : others) {
+                if (Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
+                    deleteOthers(other, names);
+                } else {
+                    other.toFile().delete();
+                }
+            }
+        } catch (IOException | DirectoryIteratorException deletedMeanwhile) {
             return;
         }
     }
