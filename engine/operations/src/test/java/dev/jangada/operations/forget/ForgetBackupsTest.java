@@ -303,4 +303,17 @@ class ForgetBackupsTest {
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.code()).isEqualTo("forget-what"));
     }
+
+    @Test
+    void aPvcWhoseNewestDataWasRemovedDoesNotCountAsDeleted() {
+        Backup first = stored.backUpWith(0, "db", "wiki");
+        Backup removed = stored.backUpWith(1, "db", "wiki");
+        forget(named(removed.id()).withForce(true));
+        Backup withoutVolumes = stored.backUp(2);
+        assertThat(stored.volumes()).containsExactlyInAnyOrder("db@0", "wiki@0");
+
+        stored.lose("wiki@0");
+
+        assertThat(stored.missing().backups()).containsExactly(first.id(), withoutVolumes.id());
+    }
 }

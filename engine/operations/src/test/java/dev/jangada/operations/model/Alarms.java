@@ -47,6 +47,11 @@ record Alarms(Machine machine) {
                 .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
                 .map(finding -> finding.code())
                 .toList();
+        List<String> errors = run.parts().values().stream()
+                .flatMap(part -> part.firstFailure().stream())
+                .flatMap(step -> step.failure().stream())
+                .map(StepResult.StoredMessage::sentence)
+                .toList();
         String seen = "findings %s, failing %s, notified %s, fleet %s, steps %s"
                 .formatted(
                         findings,
@@ -55,11 +60,7 @@ record Alarms(Machine machine) {
                         fleet.findings().stream()
                                 .map(finding -> finding.sentence().code())
                                 .toList(),
-                        run.parts().values().stream()
-                                .flatMap(part -> part.firstFailure().stream())
-                                .flatMap(step -> step.failure().stream())
-                                .map(StepResult.StoredMessage::sentence)
-                                .toList());
+                        errors);
         for (Fault fault : faults) {
             assertThat(status.verdict())
                     .as("guarantee 4: status with %s; %s", fault, seen)
@@ -84,7 +85,12 @@ record Alarms(Machine machine) {
                     .as("guarantee 2: no alarm without a fault; %s", seen)
                     .isEqualTo(List.of(ExitCode.DONE, OverallStatus.OK, List.of(), Health.OK, Set.of()));
         }
-        assertThat(machine.monitor.problems().isEmpty())
+        // A later part of a run can end the cause of a failed step. The message about that must name the failure.
+        String resolutions = machine.monitor.takeResolutions();
+        boolean outlastsItsCause = findings.equals(List.of("run-not-well"))
+                && !errors.isEmpty()
+                && errors.stream().allMatch(resolutions::contains);
+        assertThat(machine.monitor.problems().isEmpty() && !outlastsItsCause)
                 .as("guarantee 4: notifications agree with status; %s", seen)
                 .isEqualTo(status.verdict() == OverallStatus.OK);
         // The recorder's own report can show a failure where a status cannot read the log.

@@ -21,6 +21,7 @@ final class FakeMonitor {
     private final Map<String, String> problems = new TreeMap<>();
     private final List<Ping> pings = new ArrayList<>();
     private final List<String> messages = new ArrayList<>();
+    private final List<String> resolutions = new ArrayList<>();
     private JsonNode lastMessage = Json.object();
 
     synchronized void receive(FakeServer.Request request, int writes) {
@@ -35,6 +36,7 @@ final class FakeMonitor {
             lastMessage = message;
             if (message.path("state").asText().equals("ok")) {
                 problems.remove(topic);
+                resolutions.add(message.path("text").asText());
             } else if (!EVENTS.contains(topic) || message.path("text").asText().contains(CopyModel.NAME)) {
                 problems.put(topic, message.path("text").asText());
             }
@@ -52,6 +54,13 @@ final class FakeMonitor {
     synchronized List<String> takeMessages() {
         List<String> taken = List.copyOf(messages);
         messages.clear();
+        return taken;
+    }
+
+    /** The text of the messages that have ended a problem since the last call. */
+    synchronized String takeResolutions() {
+        String taken = String.join("\n", resolutions);
+        resolutions.clear();
         return taken;
     }
 

@@ -268,7 +268,7 @@ final class Model {
         for (Backup backup : listed) {
             if (lost.contains(first.backups.get(backup.original()))) {
                 assertThat(isIntact(cluster -> Commands.verify(cluster, backup.id())))
-                        .as("guarantee 1: %s cannot be restored, but verification says intact", backup.sourceName())
+                        .as("guarantee 1: %s cannot be restored, but verification says intact", Objects.requireNonNull(first.backups.get(backup.original())).name())
                         .isFalse();
             }
         }

@@ -173,6 +173,7 @@ final class Simulation implements AutoCloseable {
 
     private void scheduledRun() {
         machine.monitor.takePings();
+        machine.monitor.takeResolutions();
         Optional<ScheduledRun.Result> run = attempt("schedule run", Commands::scheduleRun);
         assertThat(run.isPresent() || machine.wasKilled())
                 .as("a scheduled run reports its failures in its result")

@@ -192,7 +192,7 @@ public record VolumeForgetter(
             VolumeRuns runs = new VolumeStore(repository).runs();
             plan.shortenedRuns()
                     .forEach(record -> runs.add(
-                                    record.run().only(name -> !record.without().contains(name)))
+                                    record.run().without(record.without()))
                             .ifPresent(locks::add));
             repository
                     .forget(plan.shortenedRuns().stream()

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,7 +190,7 @@ public final class VolumeHistory {
                 && !volume.origin().backup().equals(inEffect.getFirst().origin().backup());
     }
 
-    /** Whether the PVC of a volume backup still existed later. A record does not show that once its own data has been removed. */
+    /** Whether the PVC of a volume backup still existed later. A record that 1.0.0 has rewritten does not show that. */
     private boolean wasReadAfter(VolumeBackup volume, Instant time) {
         return byName.getOrDefault(volume.name(), List.of()).stream()
                 .anyMatch(
@@ -204,7 +205,7 @@ public final class VolumeHistory {
                                 .computeIfAbsent(
                                         run.id(),
                                         _ -> read(run)
-                                                .map(record -> record.names().collect(Collectors.toSet())))
+                                                .map(record -> Stream.concat(record.names(), record.removed().stream()).collect(Collectors.toSet())))
                                 .map(names -> names.contains(name))
                                 .orElse(true));
     }

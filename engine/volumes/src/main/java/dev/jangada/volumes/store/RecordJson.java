@@ -100,6 +100,7 @@ final class RecordJson {
         }
         missing(json.putArray("gaps"), run.gaps());
         missing(json.putArray("notCovered"), run.notCovered());
+        run.removed().forEach(volume -> name(json.withArrayProperty("removed").addObject(), volume));
         run.failure().ifPresent(failure -> remark(json.putObject("failure"), failure));
         return Json.bytes(json);
     }
@@ -124,7 +125,8 @@ final class RecordJson {
                                         Hold.among(list(volume, "holds", JsonNode::asText)))),
                         list(json, "gaps", RecordJson::missing),
                         list(json, "notCovered", RecordJson::missing),
-                        object(json, "failure").map(RecordJson::remark)));
+                        object(json, "failure").map(RecordJson::remark),
+                        list(json, "removed", RecordJson::name)));
     }
 
     static Problem damaged(Id snapshot, Exception cause) {

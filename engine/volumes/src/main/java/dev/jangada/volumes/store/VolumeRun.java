@@ -6,6 +6,7 @@ import dev.jangada.repository.format.Id;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param gaps the volumes that should have been backed up, and were not
  * @param notCovered the PVCs that are excluded, or that no method can read
  * @param failure why the run did not reach all volumes, for example because the PVCs could not be listed
+ * @param removed the volumes that {@link #without} has taken out
  */
 public record VolumeRun(
         Origin origin,
@@ -26,12 +28,27 @@ public record VolumeRun(
         List<Stored> stored,
         List<Missing> gaps,
         List<Missing> notCovered,
-        Optional<Remark> failure) {
+        Optional<Remark> failure,
+        List<VolumeName> removed) {
 
     public VolumeRun {
         stored = List.copyOf(stored);
         gaps = List.copyOf(gaps);
         notCovered = List.copyOf(notCovered);
+        removed = List.copyOf(removed);
+    }
+
+    /** A run that has just ended. */
+    public VolumeRun(
+            Origin origin,
+            Instant started,
+            Instant finished,
+            boolean isLimited,
+            List<Stored> stored,
+            List<Missing> gaps,
+            List<Missing> notCovered,
+            Optional<Remark> failure) {
+        this(origin, started, finished, isLimited, stored, gaps, notCovered, failure, List.of());
     }
 
     /** Whether every volume that should have been backed up was. */
@@ -41,6 +58,17 @@ public record VolumeRun(
 
     /** What the run says about some volumes. */
     public VolumeRun only(Predicate<VolumeName> names) {
+        return only(names, removed.stream().filter(names).toList());
+    }
+
+    /** The record after the data of some volumes is removed. It keeps their names, because a PVC that a full run lacks counts as deleted. */
+    public VolumeRun without(Set<VolumeName> names) {
+        return only(
+                name -> !names.contains(name),
+                Stream.concat(removed.stream(), names().filter(names::contains)).distinct().toList());
+    }
+
+    private VolumeRun only(Predicate<VolumeName> names, List<VolumeName> removed) {
         return new VolumeRun(
                 origin,
                 started,
@@ -51,10 +79,11 @@ public record VolumeRun(
                         .toList(),
                 gaps.stream().filter(volume -> names.test(volume.name())).toList(),
                 notCovered.stream().filter(volume -> names.test(volume.name())).toList(),
-                failure);
+                failure,
+                removed);
     }
 
-    /** Every volume that the run knew about, whatever happened to it. */
+    /** Every volume that the run knew about, except the {@link #removed} ones. */
     public Stream<VolumeName> names() {
         return Stream.concat(
                 stored.stream().map(volume -> volume.summary().name()),
