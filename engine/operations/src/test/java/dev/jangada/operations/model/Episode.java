@@ -82,9 +82,15 @@ record Episode(String name, Consumer<Simulation> story) {
         }
         life.endFaults();
         if (main.destroysFiles()) {
+            // Without the held copy, only the user can tell that the data of a volume is back.
+            String volume = FakeCluster.DATA_VOLUMES.getFirst();
+            boolean isHeldCopyLost = faults.contains(Fault.UNMOUNTED_DISK) && !life.model.lastGood.has(volume);
             life.faults.add(Fault.DAMAGED_FILE);
             repairRepository(life, main);
             life.endFaults();
+            if (isHeldCopyLost && life.alarms.status().has(FindingType.VOLUME_HELD)) {
+                accept(life, Set.of(volume));
+            }
         }
         removeBackupsOfTheFuture(life);
         if (life.alarms.status().has(FindingType.COPY_FAILED)) {

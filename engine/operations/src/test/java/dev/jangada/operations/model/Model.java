@@ -8,6 +8,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
 import java.time.Instant;
@@ -268,7 +269,10 @@ final class Model {
         for (Backup backup : listed) {
             if (lost.contains(first.backups.get(backup.original()))) {
                 assertThat(isIntact(cluster -> Commands.verify(cluster, backup.id())))
-                        .as("guarantee 1: %s cannot be restored, but verification says intact", Objects.requireNonNull(first.backups.get(backup.original())).name())
+                        .as(
+                                "guarantee 1: %s cannot be restored, but verification says intact",
+                                Objects.requireNonNull(first.backups.get(backup.original()))
+                                        .name())
                         .isFalse();
             }
         }
@@ -378,7 +382,11 @@ final class Model {
 
     /** Checks the fifth guarantee: Jangada has read every pack since a time. */
     void checkReadSince(Instant limit) {
+        // A limit of the guarantee: a migration reads its packs before it writes the config file that puts them to use.
+        String target = Handle.OWN_KEY_DIRECTORY + "/";
+        boolean isTargetUsed = first.disk.files().containsKey(target + "config");
         assertThat(first.disk.files().entrySet().stream()
+                        .filter(file -> isTargetUsed || !file.getKey().startsWith(target))
                         .filter(file -> file.getValue().handle.kind() == FileKind.PACK
                                 && file.getValue().read.isBefore(limit))
                         .map(file -> file.getKey() + " at " + file.getValue().read))

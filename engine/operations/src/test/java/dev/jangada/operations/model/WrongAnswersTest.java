@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,7 @@ class WrongAnswersTest extends SimulatedLives {
 
     @Test
     void aSampleOfWrongAnswersLosesNothing() {
-        check(FIRST_SEED, List.of(Setting.USUAL), SAMPLE);
+        check(FIRST_SEED, List.of(Setting.USUAL), 1, SAMPLE);
     }
 
     /** {@code -Djangada.model.episodes=REGEX} selects settings and commands, such as {@code USUAL.*prune}. */
@@ -93,7 +94,7 @@ class WrongAnswersTest extends SimulatedLives {
     @Tag("full")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void noWrongAnswerLosesAnything() {
-        check(newSeed(), List.of(Setting.values()), Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));
+        check(newSeed(), List.of(Setting.values()), 2, Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));
     }
 
     /** A rescue deletes nothing, but its user would give up the bucket after a result that looks complete. */
@@ -133,17 +134,21 @@ class WrongAnswersTest extends SimulatedLives {
         }
     }
 
-    private void check(long seed, List<Setting> settings, int sample) {
+    /** @param shares how many equal lives divide the questions of a setting, so that all cores work until the end */
+    private void check(long seed, List<Setting> settings, int shares, int sample) {
         liveAll(
-                settings.size(),
+                settings.size() * shares,
                 number -> live(seed, seed, life -> {
-                    var trial = new Trial(life, settings.get(number));
+                    Setting setting = settings.get(number / shares);
+                    var trial = new Trial(life, setting);
+                    Predicate<Question> isOwn =
+                            question -> Math.floorMod(question.toString().hashCode(), shares) == number % shares;
                     var failures = new ArrayList<String>();
                     commands(life).forEach((name, command) -> {
-                        String title = settings.get(number) + " " + name;
-                        if (name.matches(settings.get(number).commands)
+                        String title = setting + " " + name;
+                        if (name.matches(setting.commands)
                                 && title.matches(System.getProperty("jangada.model.episodes", ".*"))) {
-                            failures.addAll(trial.run(title, command, sample));
+                            failures.addAll(trial.run(title, command, isOwn, sample));
                         }
                     });
                     assertThat(failures)
@@ -208,7 +213,7 @@ class WrongAnswersTest extends SimulatedLives {
         }
 
         /** Returns the failures. */
-        List<String> run(String title, Function<Cluster, ?> command, int sample) {
+        List<String> run(String title, Function<Cluster, ?> command, Predicate<Question> isOwn, int sample) {
             var truthful = new WrongAnswers(_ -> Optional.empty(), earlier);
             Set<String> kept = whatIsKept(command, truthful);
             assertThat(kept).as("what %s keeps", title).hasSizeGreaterThan(ledgers.size());
@@ -220,7 +225,7 @@ class WrongAnswersTest extends SimulatedLives {
                 long step = question.subject().call().equals("load")
                         ? Math.ceilDiv(counts.getOrDefault(question.subject(), 1L), MAX_LOADS)
                         : 1;
-                if (question.number() % step == 0) {
+                if (question.number() % step == 0 && isOwn.test(question)) {
                     mistakes.forEach(mistake -> cases.add(Map.entry(question, mistake)));
                 }
             });
