@@ -207,6 +207,27 @@ class CopyTest {
     }
 
     @Test
+    void aSnapshotThatOnlyAStaleListingShowsIsCopiedAgain() throws IOException {
+        try (Repository from = Play.init(here)) {
+            List<Id> snapshots = List.of(Play.save(from, tree, Optional.empty()).id());
+            Id first;
+            try (Repository to = Play.init(there)) {
+                first = copy(from, to, snapshots).snapshots().getFirst().copy();
+            }
+            var stale = new FaultyBackend(new LocalBackend(there), (what, handle) -> {
+                if (what.equals("load") && handle.name().equals(first.toString())) {
+                    var _ = there.resolve(handle.path()).toFile().delete();
+                }
+            });
+            try (Repository to = Repository.open(stale, Play.passphrase(), Play.options())) {
+                Id second = copy(from, to, snapshots).snapshots().getFirst().copy();
+                assertThat(second).isNotEqualTo(first);
+                mustBeWhole(to, second, FileTree.contents(tree));
+            }
+        }
+    }
+
+    @Test
     void whatIsDamagedIsNotCopied() throws IOException {
         try (Repository from = Play.init(here);
                 Repository to = Play.init(there)) {

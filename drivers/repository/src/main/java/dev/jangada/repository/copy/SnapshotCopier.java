@@ -139,12 +139,11 @@ public final class SnapshotCopier {
     }
 
     private void readTargetSnapshots() {
-        // No snapshot can be removed meanwhile, because that needs an exclusive lock.
         Workers.forEach(to.list(FileKind.SNAPSHOT), to.backend().connections(), id -> {
             try {
                 note(id, to.read(FileKind.SNAPSHOT, id));
-            } catch (MalformedException copiedAgain) {
-                // A check of the target reports it.
+            } catch (MalformedException | MissingFileException copiedAgain) {
+                // A check of the target reports damage. A stale listing names files that were removed.
                 return;
             }
         });

@@ -1,5 +1,7 @@
 package dev.jangada.operations.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup;
@@ -26,13 +28,21 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The real operations, called as the commands call them. Each returns whether it has reported success. */
 final class Commands {
     private Commands() {}
 
     static ScheduledRun.Result scheduleRun(Cluster cluster) {
-        return new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty()).run(ScheduledRun.Listener.NONE);
+        ScheduledRun.Result result =
+                new ScheduledRun(cluster, Locale.ENGLISH, Optional.empty()).run(ScheduledRun.Listener.NONE);
+        assertThat(Stream.concat(result.parts().values().stream(), result.copies().values().stream())
+                        .flatMap(part -> part.steps().stream())
+                        .flatMap(step -> step.failure().stream()))
+                .as("a step fails only with a message for the user")
+                .noneMatch(failure -> failure.code().equals("bug"));
+        return result;
     }
 
     static boolean create(Cluster cluster, CreateBackup.Request request) {
