@@ -8,6 +8,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.IndexDocument;
 import dev.jangada.repository.format.MalformedException;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Loads the index files of a repository into memory. */
@@ -18,7 +19,7 @@ public final class IndexLoader {
     /** Loads all index files; fails if one is corrupt. */
     public static MasterIndex load(EncryptedFiles files) {
         var index = new MasterIndex();
-        readInto(index, files, files.list(FileKind.INDEX));
+        readInto(index, files, list(files));
         return index;
     }
 
@@ -40,8 +41,15 @@ public final class IndexLoader {
      */
     public static MasterIndex load(EncryptedFiles files, BiConsumer<Id, MalformedException> damaged) {
         var index = new MasterIndex();
-        readInto(index, files, files.list(FileKind.INDEX), Names.NONE, damaged);
+        readInto(index, files, list(files), Names.NONE, damaged);
         return index;
+    }
+
+    /** What such an index lacks counts as lost, and retention does not keep backups that have lost data. */
+    private static List<Id> list(EncryptedFiles files) {
+        try (var _ = files.backend().listingTwice()) {
+            return files.list(FileKind.INDEX);
+        }
     }
 
     static void readInto(MasterIndex index, EncryptedFiles files, Collection<Id> ids) {

@@ -10,6 +10,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FaultyBackend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
@@ -25,6 +26,8 @@ import dev.jangada.repository.play.Restic;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PruneResult;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -275,6 +279,32 @@ class RecordOfSnapshotsTest {
 
         assertThat(on("", repository -> repository.snapshots().all()).keySet()).containsExactly(id);
         assertPruneRefuses("");
+    }
+
+    /** Retention would replace a backup that is taken for damaged. */
+    @Test
+    void oneEmptyListingOfTheIndexIsNoDamage() {
+        on("", this::save);
+        var storageItself = new LocalBackend(storage);
+        var isNextEmpty = new AtomicBoolean(true);
+        var wrong = (Backend) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("list")
+                            && arguments[0] == FileKind.INDEX
+                            && isNextEmpty.getAndSet(false)) {
+                        return null;
+                    }
+                    try {
+                        return method.invoke(storageItself, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+
+        try (Repository repository = Repository.open(wrong, Play.passphrase(), Play.options())) {
+            assertThat(repository.check(PackSelection.all()).findings()).isEmpty();
+        }
+        assertThat(isNextEmpty).isFalse();
     }
 
     /** After 100 generations, the checkpoints no longer name the files that the absent machine has. */
