@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -45,8 +46,20 @@ public final class Zstandard {
      * Loads the library in the background, which takes as long as to read a small backup. If that fails, the first use of it fails too.
      */
     public static void prepare() {
-        var _ = CompletableFuture.runAsync(
-                () -> DECOMPRESSING.add(new ZstdDecompressCtx()), Thread::startVirtualThread);
+        var _ = CompletableFuture.runAsync(Zstandard::load, Thread::startVirtualThread);
+    }
+
+    /** A server opens repositories for years, so this must not add a context each time. */
+    static void load() {
+        DECOMPRESSING.add(takeContext());
+    }
+
+    static int idleContexts() {
+        return DECOMPRESSING.size();
+    }
+
+    private static ZstdDecompressCtx takeContext() {
+        return Objects.requireNonNullElseGet(DECOMPRESSING.poll(), ZstdDecompressCtx::new);
     }
 
     /** Compresses data. */
@@ -91,10 +104,7 @@ public final class Zstandard {
      */
     public static byte[] decompress(byte[] compressed, int plainLength) throws MalformedException {
         byte[] plain = new byte[plainLength];
-        ZstdDecompressCtx context = DECOMPRESSING.poll();
-        if (context == null) {
-            context = new ZstdDecompressCtx();
-        }
+        ZstdDecompressCtx context = takeContext();
         try {
             int length = context.decompress(plain, compressed);
             if (length != plainLength) {

@@ -9,6 +9,16 @@ import org.junit.jupiter.api.Test;
 
 class ZstandardTest {
 
+    /** Other tests may add as many as they have threads meanwhile. */
+    @Test
+    void openingManyRepositoriesDoesNotFillNativeMemory() {
+        int before = Zstandard.idleContexts();
+        for (int i = 0; i < 1000; i++) {
+            Zstandard.load();
+        }
+        assertThat(Zstandard.idleContexts()).isLessThan(before + 500);
+    }
+
     @Test
     void whatDoesNotBecomeShorterIsCompressedAllTheSame() throws MalformedException {
         for (int length : new int[] {0, 1, 1000, (8 << 20) + 1, 9_000_000}) {

@@ -234,6 +234,9 @@ final class Model {
         formerBackups.putAll(promises);
         List<Promise> moments = first.dropUnlistedMoments(windows).stream()
                 .filter(moment -> !damaged.contains(moment))
+                // Until the next fold, changes that had expired can stand in for a vanished base. checkIsBack requires
+                // the moment again.
+                .filter(moment -> effect != Effect.ADDS || !expectedMoments.containsValue(moment))
                 .toList();
         if (!backups.isEmpty() || !moments.isEmpty() || effect == Effect.DAMAGES) {
             first.rereadMoments();
@@ -348,6 +351,7 @@ final class Model {
                     .as("guarantee 6: vanished moments return")
                     .allMatch(point -> Ledger.window(windows, point).isPresent());
             first.moments.putAll(expectedMoments);
+            expectedMoments = Map.of();
             first.rereadMoments();
             var _ = first.restoreAll(restorer, restorer.backups(), windows, _ -> true, random);
             assertThat(first.damaged.stream().map(Promise::name))
