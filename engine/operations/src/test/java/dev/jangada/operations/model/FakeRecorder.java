@@ -5,6 +5,7 @@ import dev.jangada.backup.changes.ChangeGap;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeWriter;
 import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.changes.RecorderSwitch;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.operations.Cluster;
@@ -38,6 +39,7 @@ record FakeRecorder(FakeCluster watched) {
                 return Optional.empty();
             }
             writer.flush();
+            RecorderSwitch.switchOn(repository, Machine.NAME);
             ChangeLog log = ChangeLog.open(repository, Machine.NAME);
             if (log.storedUpTo().flatMap(log::base).isEmpty()) {
                 backUp(cluster, repository, writer);
