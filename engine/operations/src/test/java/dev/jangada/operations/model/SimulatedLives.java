@@ -59,10 +59,7 @@ abstract class SimulatedLives {
         outcomes.forEach(outcome -> outcome.counts().forEach((step, count) -> counts.merge(step, count, Integer::sum)));
         System.out.println("Simulated days: "
                 + outcomes.stream().mapToLong(outcome -> outcome.age().toDays()).sum() + ", " + counts);
-        List<String> failures =
-                outcomes.stream().flatMap(outcome -> outcome.failure().stream()).toList();
-
-        assertThat(failures.stream().map(failure -> failure.lines().findFirst().orElseThrow()))
+        assertThat(outcomes.stream().flatMap(outcome -> outcome.failure().stream()))
                 .as("failed lives; their histories are in the output")
                 .isEmpty();
     }
@@ -79,12 +76,16 @@ abstract class SimulatedLives {
             } catch (AssertionError | RuntimeException e) {
                 var trace = new StringWriter();
                 e.printStackTrace(new PrintWriter(trace));
-                String failure = "-Djangada.seed=" + property + " fails after:\n" + life.history() + "\nNotified: "
-                        + life.machine.monitor.problems().toString().replace('\n', ' ') + "\n"
-                        + (e instanceof AssertionError ? e.getMessage() : trace);
+                String fails = "-Djangada.seed=" + property + " fails";
+                String reason = e instanceof AssertionError ? String.valueOf(e.getMessage()) : trace.toString();
                 hasFailed = true;
-                System.out.println(failure);
-                return new Outcome(life.age(), life.counts, Optional.of(failure));
+                System.out.println(fails + " after:\n" + life.history() + "\nNotified: "
+                        + life.machine.monitor.problems().toString().replace('\n', ' ') + "\n" + reason);
+                return new Outcome(
+                        life.age(),
+                        life.counts,
+                        Optional.of(fails + ": "
+                                + reason.strip().lines().findFirst().orElse("")));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
