@@ -34,6 +34,11 @@ record SharedKeyStorage(Backend outer, Backend backend, UnlockedRepository unloc
         if (keys.isEmpty() && snapshots.isEmpty()) {
             return State.ABSENT;
         }
+        // One listing that omits the notice must not send backups to the former directory. Its twin shows that.
+        if (list(FileKind.LOCK).contains(notice().id())
+                && list(FileKind.SNAPSHOT).contains(notice().id())) {
+            return State.MOVED;
+        }
         return config() != Config.INTACT && Collections.disjoint(keys, Keys.ids(outer)) ? State.FOREIGN : State.IN_USE;
     }
 

@@ -13,6 +13,7 @@ import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FaultyBackend;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
@@ -285,26 +286,51 @@ class RecordOfSnapshotsTest {
     @Test
     void oneEmptyListingOfTheIndexIsNoDamage() {
         on("", this::save);
-        var storageItself = new LocalBackend(storage);
         var isNextEmpty = new AtomicBoolean(true);
-        var wrong = (Backend) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
-                    if (method.getName().equals("list")
-                            && arguments[0] == FileKind.INDEX
-                            && isNextEmpty.getAndSet(false)) {
-                        return null;
-                    }
-                    try {
-                        return method.invoke(storageItself, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        Backend wrong = listingNothing(new LocalBackend(storage), storage.toString(), FileKind.INDEX, isNextEmpty);
 
         try (Repository repository = Repository.open(wrong, Play.passphrase(), Play.options())) {
             assertThat(repository.check(PackSelection.all()).findings()).isEmpty();
         }
         assertThat(isNextEmpty).isFalse();
+    }
+
+    /** Volume backups would go to the former directory, and the locks of the present one would not be renewed. */
+    @Test
+    void oneEmptyListingDoesNotUndoAMigration() {
+        on("", repository -> {
+            Id snapshot = save(repository.createNested());
+            repository.nestedKeyMigration().move(KeyMigration.Listener.NONE);
+            return snapshot;
+        });
+        var isNextEmpty = new AtomicBoolean(true);
+        Backend wrong =
+                listingNothing(new LocalBackend(storage), Handle.NESTED_DIRECTORY, FileKind.SNAPSHOT, isNextEmpty);
+
+        try (Repository repository = Repository.open(wrong, Play.passphrase(), Play.options())) {
+            assertThat(repository.nested().orElseThrow().location()).endsWith(Handle.OWN_KEY_DIRECTORY);
+        }
+        assertThat(isNextEmpty).isFalse();
+    }
+
+    private static Backend listingNothing(Backend real, String directory, FileKind kind, AtomicBoolean isNextEmpty) {
+        return (Backend) Proxy.newProxyInstance(
+                Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("list")
+                            && real.location().endsWith(directory)
+                            && arguments[0] == kind
+                            && isNextEmpty.getAndSet(false)) {
+                        return null;
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        return result instanceof Backend nested
+                                ? listingNothing(nested, directory, kind, isNextEmpty)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
     }
 
     /** After 100 generations, the checkpoints no longer name the files that the absent machine has. */
