@@ -56,7 +56,9 @@ class WrongAnswersTest extends SimulatedLives {
         WITHOUT_STATE_AFTER_A_LOSS("backup .*|repository repair|fold"),
         /** As an earlier release has left them. */
         WITHOUT_RECORD("backup .*|repository migrate|fold"),
-        /** With files whose versions are about to expire, and whose locks must be renewed. */
+        /** With the volume data in its second directory. */
+        MIGRATED("backup (forget|prune)"),
+        /** Migrated too, with files whose versions are about to expire, and whose locks must be renewed. */
         LOCKED_BUCKET("backup prune|repository protect");
 
         final String commands;
@@ -174,6 +176,9 @@ class WrongAnswersTest extends SimulatedLives {
             this.ledgers = List.of(life.model.first, copy.ledger);
             life.choices.keepLast = 3;
             copy.rules.keepLast = 3;
+            if (setting == Setting.MIGRATED || setting == Setting.LOCKED_BUCKET) {
+                Action.MIGRATE.run(life);
+            }
             if (setting == Setting.LOCKED_BUCKET) {
                 ledgers.forEach(ledger -> locks.add(new LockModel(life, ledger.disk)));
                 life.longNights(7);
@@ -201,9 +206,9 @@ class WrongAnswersTest extends SimulatedLives {
                         .filter(name -> name.contains("record/") || name.matches("status/(volume)?record.json"))
                         .forEach(ledger.disk::remove));
             }
-            Map<Path, byte[]> home = setting == Setting.USUAL || setting == Setting.LOCKED_BUCKET
-                    ? Folders.read(life.machine.home())
-                    : Map.of();
+            Map<Path, byte[]> home = setting == Setting.WITHOUT_STATE_AFTER_A_LOSS || setting == Setting.WITHOUT_RECORD
+                    ? Map.of()
+                    : Folders.read(life.machine.home());
             reset.add(() -> Folders.restore(life.machine.home(), home));
             for (Ledger ledger : ledgers) {
                 FakeDisk saved = ledger.disk.copy();
