@@ -5,6 +5,7 @@ import dev.jangada.problem.Message;
 enum BackupsMessage implements Message {
     TITLE,
     NO_BACKUPS,
+    NO_BACKUPS_LEFT,
     NO_BACKUPS_HINT,
     HEADLINE,
     IS_VERIFIED,

@@ -73,7 +73,14 @@ record BackupsPage(ClusterData data) implements PageHandler {
             return Optional.of(Page.of(
                     title,
                     Section.BACKUPS,
-                    head(h1(BackupsMessage.NO_BACKUPS), p(BackupsMessage.NO_BACKUPS_HINT), damaged(list), create()),
+                    head(
+                            h1(
+                                    list.vanished() + list.damaged() == 0
+                                            ? BackupsMessage.NO_BACKUPS
+                                            : BackupsMessage.NO_BACKUPS_LEFT),
+                            p(BackupsMessage.NO_BACKUPS_HINT),
+                            damaged(list),
+                            create()),
                     repository(format, list),
                     command(data.commandLine("backup", "create"))));
         }
