@@ -11,6 +11,9 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.model.Model.Effect;
 import dev.jangada.repository.format.Id;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -134,6 +137,7 @@ record Episode(String name, Consumer<Simulation> story) {
         if (!damaged.isEmpty()) {
             Action.forget(life, damaged, true);
         }
+        removeDamagedVolumesOfTheFuture(life);
         Action.PRUNE.run(life);
         // Damaged changes are reported until they expire.
         Instant limit = life.time.now().plus(MAX_TIME_TO_EXPIRE);
@@ -147,6 +151,21 @@ record Episode(String name, Consumer<Simulation> story) {
                 .as("guarantee 1: the check says intact")
                 .isEmpty();
         life.model.damage = Model.Damage.NONE;
+    }
+
+    /** Other damaged volume backups expire soon. */
+    private static void removeDamagedVolumesOfTheFuture(Simulation life) {
+        try (Restorer restorer = life.model.first.open(life.machine)) {
+            OpenDamage damage = OpenDamage.read(restorer.repository);
+            List<Id> future = restorer.volumes().all().stream()
+                    .filter(volume -> volume.time().isAfter(life.time.now().plus(Duration.ofDays(1))))
+                    .map(VolumeBackup::id)
+                    .filter(id -> damage.has(LossKind.VOLUME_BACKUP, id))
+                    .toList();
+            if (!future.isEmpty()) {
+                Action.forget(life, future, true);
+            }
+        }
     }
 
     /** Status lists them until the user removes them, even after their dates have passed. */
