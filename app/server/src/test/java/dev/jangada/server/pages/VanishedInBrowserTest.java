@@ -26,7 +26,8 @@ class VanishedInBrowserTest {
 
     @Test
     void thePagesNameTheLossAndItsRepair(@TempDir Path folder, @TempDir Path profile) throws Exception {
-        SampleCluster sample = SampleCluster.lost(folder);
+        SampleCluster sample = SampleCluster.lost(
+                Files.createDirectory(folder.resolve("a_path_that_is_too_wide_for_the_screen_of_a_phone")));
         String brief = sample.backUpOther("production");
         try (Repository repository = sample.repository()) {
             Id id = new Backups(repository).find(brief, Optional.empty()).id();

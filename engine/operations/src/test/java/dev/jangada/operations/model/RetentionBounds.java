@@ -75,10 +75,12 @@ record RetentionBounds(UserChoices rules) {
                 + ledger.backups.size()
                 + ledger.moments.size()
                 + EXTRA_BACKUPS;
+        // What a fast clock has dated stays until that date.
         assertThat(volumes.stream()
                         .filter(volume -> volume.name().toString().equals(FakeCluster.CACHE_VOLUME))
-                        .count())
+                        .map(VolumeBackup::time)
+                        .filter(time -> time.isBefore(now.plus(Duration.ofDays(1)))))
                 .as("guarantee 2: the backups of a cache are bounded")
-                .isLessThanOrEqualTo(perVolume);
+                .hasSizeLessThanOrEqualTo(perVolume);
     }
 }
