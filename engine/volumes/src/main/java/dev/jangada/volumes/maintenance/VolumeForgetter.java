@@ -191,9 +191,8 @@ public record VolumeForgetter(
         if (!plan.shortenedRuns().isEmpty()) {
             VolumeRuns runs = new VolumeStore(repository).runs();
             plan.shortenedRuns()
-                    .forEach(record -> runs.add(
-                                    record.run().without(record.without()))
-                            .ifPresent(locks::add));
+                    .forEach(record ->
+                            runs.add(record.run().without(record.without())).ifPresent(locks::add));
             repository
                     .forget(plan.shortenedRuns().stream()
                             .map(VolumeRemoval.ShortenedRun::id)

@@ -205,7 +205,8 @@ public final class VolumeHistory {
                                 .computeIfAbsent(
                                         run.id(),
                                         _ -> read(run)
-                                                .map(record -> Stream.concat(record.names(), record.removed().stream()).collect(Collectors.toSet())))
+                                                .map(record -> Stream.concat(record.names(), record.removed().stream())
+                                                        .collect(Collectors.toSet())))
                                 .map(names -> names.contains(name))
                                 .orElse(true));
     }

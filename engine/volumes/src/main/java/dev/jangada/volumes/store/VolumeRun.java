@@ -65,7 +65,9 @@ public record VolumeRun(
     public VolumeRun without(Set<VolumeName> names) {
         return only(
                 name -> !names.contains(name),
-                Stream.concat(removed.stream(), names().filter(names::contains)).distinct().toList());
+                Stream.concat(removed.stream(), names().filter(names::contains))
+                        .distinct()
+                        .toList());
     }
 
     private VolumeRun only(Predicate<VolumeName> names, List<VolumeName> removed) {
