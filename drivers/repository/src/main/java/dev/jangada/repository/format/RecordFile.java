@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -69,8 +70,9 @@ public final class RecordFile {
     public static RecordFile parse(Id name, byte[] bytes, EncryptionKey key) throws MalformedException {
         try {
             int end = bytes.length - Integer.BYTES;
-            byte[] encrypted =
-                    Arrays.copyOfRange(bytes, end - ByteBuffer.wrap(bytes).getInt(end), end);
+            // A damaged length must not decide how much is allocated.
+            int length = Objects.checkIndex(ByteBuffer.wrap(bytes).getInt(end), end + 1);
+            byte[] encrypted = Arrays.copyOfRange(bytes, end - length, end);
             JsonNode header = JSON.readTree(EncryptedDocument.decrypt(encrypted, key));
             var file = new RecordFile(bytes, key, header);
             if (header.path("formatVersion").asInt() == FORMAT_VERSION && file.name.equals(name)) {
