@@ -285,12 +285,14 @@ public final class Repository implements AutoCloseable {
     public Renewal renewObjectLocks(Optional<Renewal> last) {
         boolean hasLosses = Stream.concat(Stream.of(record), nestedRecord().stream())
                 .anyMatch(part -> !part.losses().isEmpty());
-        return requireObjectLock()
-                .renew(
-                        Stream.concat(nested().flatMap(Repository::bucket).stream(), formerNestedBucket().stream())
-                                .toList(),
-                        last,
-                        hasLosses);
+        VersionedBucket outer = requireObjectLock();
+        List<VersionedBucket> inner;
+        // A directory that one listing shows as empty would stay without locks.
+        try (var _ = listingTwice()) {
+            inner = Stream.concat(nested().flatMap(Repository::bucket).stream(), formerNestedBucket().stream())
+                    .toList();
+        }
+        return outer.renew(inner, last, hasLosses);
     }
 
     /**
