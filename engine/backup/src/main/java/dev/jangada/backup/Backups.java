@@ -118,8 +118,8 @@ public final class Backups {
 
     private BackupCreator.Earlier earlier(String cluster, Circumstances circumstances) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
-        return new BackupCreator.Earlier(
-                repository, among(snapshots, Optional.of(cluster)), holds(snapshots, cluster), circumstances);
+        BackupHolds holds = holds(repository.record().lossesIfMissed().togetherWith(snapshots), cluster);
+        return new BackupCreator.Earlier(repository, among(snapshots, Optional.of(cluster)), holds, circumstances);
     }
 
     /**

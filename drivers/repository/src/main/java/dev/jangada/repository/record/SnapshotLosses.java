@@ -2,7 +2,10 @@ package dev.jangada.repository.record;
 
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a repository has lost without Jangada removing it.
@@ -16,5 +19,20 @@ public record SnapshotLosses(Map<Id, Snapshot> vanished, boolean isRecordLost) {
 
     public boolean isEmpty() {
         return vanished.isEmpty() && !isRecordLost;
+    }
+
+    /**
+     * The existing and the vanished snapshots, oldest first. A new snapshot must continue from both: if it began anew, it would lose its
+     * place when the others are put back.
+     */
+    public Map<Id, Snapshot> togetherWith(Map<Id, Snapshot> existing) {
+        if (vanished.isEmpty()) {
+            return existing;
+        }
+        var all = new LinkedHashMap<Id, Snapshot>();
+        Stream.concat(existing.entrySet().stream(), vanished.entrySet().stream())
+                .sorted(Map.Entry.comparingByValue(Comparator.comparing(Snapshot::time)))
+                .forEach(entry -> all.put(entry.getKey(), entry.getValue()));
+        return all;
     }
 }

@@ -60,10 +60,9 @@ final class FoldWriter {
             Set<Id> damagedPacks) {
         this.writer = writer;
         this.cluster = cluster;
-        // The data of a vanished snapshot is not pruned. A log that began anew would lose its place when that is put
-        // back.
-        var snapshots = new HashMap<>(repository.record().losses().vanished());
-        snapshots.putAll(repository.snapshots().all((id, unreadable) -> {}));
+        // The data of a vanished snapshot is not pruned.
+        var snapshots =
+                repository.record().losses().togetherWith(repository.snapshots().all((_, _) -> {}));
         this.earlier = ChangesSnapshot.newestFirst(snapshots, cluster);
         var salvage = new Salvage(
                 repository,

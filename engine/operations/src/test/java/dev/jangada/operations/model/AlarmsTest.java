@@ -2,6 +2,7 @@ package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.operations.backup.CreateBackup;
@@ -174,6 +175,36 @@ class AlarmsTest {
         assertThat(last("title")).contains("switched off");
         assertThat(machine.folder.resolve("metrics/jangada-volumes.prom")).isEmptyFile();
         assertThat(machine.monitor.takePings().getLast().isSuccess()).isTrue();
+    }
+
+    @Test
+    void aClockThatIsBehindHidesNoFailedVolume() {
+        assertThat(night()).isEmpty();
+
+        time.setError(Duration.ofDays(-20));
+        cluster.unreachableHosts.addAll(FakeCluster.HOSTS);
+        assertThat(night()).isNotEmpty();
+
+        assertThat(new Alarms(machine).status().has(FindingType.VOLUME_GAPS)).isTrue();
+    }
+
+    @Test
+    void backupsThatArePutBackDoNotHideLaterFailures() {
+        assertThat(night()).isEmpty();
+        assertThat(night()).isEmpty();
+        machine.disk.files().forEach((name, file) -> {
+            if (file.handle.kind() == FileKind.SNAPSHOT && !FakeDisk.isVolumeData(name)) {
+                machine.disk.remove(name);
+            }
+        });
+
+        cluster.unreachableHosts.addAll(FakeCluster.HOSTS);
+        assertThat(night()).contains("damage problem");
+        assertThat(machine.run(Commands::repair)).contains(true);
+
+        ClusterStatus status = new Alarms(machine).status();
+        assertThat(status.has(FindingType.VOLUME_GAPS)).isTrue();
+        assertThat(status.has(FindingType.HOST_FILES_HELD)).isTrue();
     }
 
     @Test

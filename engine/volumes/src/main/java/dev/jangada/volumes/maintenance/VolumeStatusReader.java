@@ -38,6 +38,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         List<VolumeRuns.Entry> runs = VolumeRuns.list(snapshots, Optional.of(cluster));
         List<VolumeRuns.Entry> entries = runs.stream()
                 .filter(entry -> !time.isMisdated(entry.id(), entry.time()) && !entry.isAcceptance())
+                .sorted(VolumeRuns.WRITING_ORDER)
                 .toList();
         if (entries.isEmpty() && maxAge.isEmpty()) {
             return Optional.empty();

@@ -22,6 +22,11 @@ import java.util.Optional;
  */
 public final class VolumeRuns {
 
+    /** The order in which runs were recorded, which their dates do not show if a clock was behind. */
+    public static final Comparator<Entry> WRITING_ORDER = Comparator.comparingLong(
+                    (Entry run) -> NumberTag.sequence(run.tags()))
+            .thenComparing(Entry::time);
+
     private static final String RUN_TAG = Repository.NESTED_RECORD_TAG;
     private static final String RECORD_FILE = "volume-run.json";
     private static final String LIMITED_TAG = "limited";
@@ -75,7 +80,10 @@ public final class VolumeRuns {
 
     private Optional<Problem> add(VolumeRun run, List<Hold> accepting, List<String> marks) {
         var tags = new ArrayList<>(List.of(RUN_TAG));
-        List<Entry> earlier = list(Optional.of(run.origin().cluster()));
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
+        List<Entry> earlier = list(
+                repository.record().lossesIfMissed().togetherWith(snapshots),
+                Optional.of(run.origin().cluster()));
         // A rewritten record keeps its place among the runs.
         tags.addAll(earlier.stream()
                 .filter(entry -> accepting.isEmpty()
@@ -135,9 +143,7 @@ public final class VolumeRuns {
 
     /** The run that was written last, whatever its date. It stores the open holds, so it must stay. */
     public static Optional<Entry> lastWritten(List<Entry> runs) {
-        return runs.stream()
-                .max(Comparator.comparingLong((Entry run) -> NumberTag.sequence(run.tags()))
-                        .thenComparing(Entry::time));
+        return runs.stream().max(WRITING_ORDER);
     }
 
     /** Whether the user has accepted the failures of some runs, and no volume was tried since. */
