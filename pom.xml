@@ -60,6 +60,7 @@
     <test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.compiler>
     <!-- How many test classes of a module run at once. -->
     <test.parallelism>3</test.parallelism>
+    <test.classes>**/*Test.java</test.classes>
     <!-- Tests with these tags are left out; the profiles below take a tag away. -->
     <test.excluded.full>full</test.excluded.full>
     <test.excluded.root>root</test.excluded.root>
@@ -431,10 +432,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{jacoco.argLine} ${test.memory} -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Duser.language=en -Dfile.encoding=UTF-8</argLine>
+            <jvm>${maven.multiModuleProjectDirectory}/lab/test-jvm/bin/java</jvm>
+            <argLine>@{jacoco.argLine} ${test.memory} -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Djangada.test.weakKeys=true -Djangada.test.statusTimeout=60 -Duser.language=en -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${test.excluded.full},${test.excluded.root},${test.excluded.lab},${test.excluded.kubespray},${test.excluded.half}</excludedGroups>
             <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
             <environmentVariables>
+              <JANGADA_LAB_JDK>${java.home}</JANGADA_LAB_JDK>
               <JANGADA_LAB_KUBERNETES>${lab.kubernetes}</JANGADA_LAB_KUBERNETES>
               <!-- The Go servers of a test live for seconds, so memory is cheaper than collecting it. -->
               <GOGC>300</GOGC>
@@ -457,7 +460,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <reportFormat>brief</reportFormat>
             <includes>
-              <include>**/*Test.java</include>
+              <include>${test.classes}</include>
             </includes>
             <systemPropertyVariables>
               <jangada.root>${maven.multiModuleProjectDirectory}</jangada.root>
@@ -588,7 +591,7 @@
         <jangada.parts.skip>true</jangada.parts.skip>
       </properties>
     </profile>
-    <!-- The other half, for .ci/run. A class may have tests in both, so the reports are kept apart. -->
+    <!-- The other half, for .ci/shard. A class may have tests in both, so the reports are kept apart. -->
     <profile>
       <id>long</id>
       <properties>
@@ -609,6 +612,12 @@
       <build>
         <pluginManagement>
           <plugins>
+            <plugin>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>

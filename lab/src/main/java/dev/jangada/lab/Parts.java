@@ -78,11 +78,20 @@ public final class Parts {
                 .resolve("jangada-lab");
     }
 
+    /** The program to put before a command that downloads something. Tests do not inherit the user's proxies and mirrors. */
+    public static String withUserEnvironment() {
+        return root().resolve("lab/with-user-environment").toString();
+    }
+
     private static String ask(String part) {
         CommandResult result = ANSWERS.computeIfAbsent(
                 part,
                 _ -> CommandResult.of(
-                        List.of("bash", root().resolve("lab/parts").toString(), part), new byte[0]));
+                        List.of(
+                                withUserEnvironment(),
+                                root().resolve("lab/parts").toString(),
+                                part),
+                        new byte[0]));
         if (result.exit() == UNKNOWN_PART) {
             throw new LabException(result.stderr().strip());
         }

@@ -211,7 +211,7 @@ final class BuildScriptsTest {
         var _ = run("lab/prerequisites short").orFail();
 
         assertThat(system.resolve("home/called"))
-                .hasContent("update -qq\ninstall -y -qq --no-install-recommends jq systemd");
+                .hasContent("update -qq\ninstall -y -qq --no-install-recommends jq systemd git");
     }
 
     @ParameterizedTest

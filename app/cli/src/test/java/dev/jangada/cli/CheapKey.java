@@ -15,13 +15,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/**
- * The key of a repository that many commands of a test open: trying its passphrase is made to take next to no time. A usual key takes half
- * a second of processor time for each command, of jangada and of restic.
- */
+/** Gives a repository of a release or a sample the cheap keys that tests create. A usual key takes half a second of processor time in each command. */
 public final class CheapKey {
-
-    private static final ScryptCost CHEAP = new ScryptCost(1024, 8, 1);
 
     private CheapKey() {}
 
@@ -40,18 +35,18 @@ public final class CheapKey {
         }
     }
 
-    /** The content of a cheap key file for the same passphrase; its name is the {@link Id} of that. */
-    public static byte[] insteadOf(byte[] usual, String passphrase) {
-        return cheap(usual, passphrase).orElseThrow();
-    }
-
     private static Optional<byte[]> cheap(byte[] usual, String passphrase) {
         char[] characters = passphrase.toCharArray();
         try {
             return KeyFile.parse(usual)
                     .decryptKey(characters)
                     .map(key -> KeyFile.create(
-                                    key, characters, CHEAP, "lab", "test", OffsetDateTime.now(ZoneOffset.UTC))
+                                    key,
+                                    characters,
+                                    ScryptCost.ofNewKeys(),
+                                    "lab",
+                                    "test",
+                                    OffsetDateTime.now(ZoneOffset.UTC))
                             .file()
                             .bytes());
         } catch (IOException e) {

@@ -41,7 +41,6 @@ class DocumentationTest {
 
     private static final Path DOCS = Path.of(System.getProperty("jangada.root"), "docs");
     private static final int OBJECTS = 300;
-    private static final Pattern GENERATED_PASSPHRASE = Pattern.compile("\\b([a-z0-9]{5}-){5}[a-z0-9]{5}\\b");
 
     /** A variable that a reader sets for the commands after it. */
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(\\$\\(.*\\))");
@@ -146,9 +145,6 @@ class DocumentationTest {
             return Optional.of("$ %s\n--- exit code %d instead of %d\n%s"
                     .formatted(step.command(), ended.exit(), step.exit(), ended.output()));
         }
-        if (step.command().matches("jangada (config init -r|repository init|repository key add).*")) {
-            makeKeysCheap(step.command(), ended.output());
-        }
         return step.shown().isEmpty()
                 ? Optional.empty()
                 : step.shown().get().compare(asTheReaderSeesIt(ended.output()));
@@ -161,29 +157,6 @@ class DocumentationTest {
                 .replace(home.toString(), Screen.HOME)
                 .replace(etcd.endpoint().replace("https://", ""), "10.0.0.11:2379")
                 .replaceAll("127\\.0\\.0\\.1:\\d+", "10.0.0.11:6443");
-    }
-
-    /** Every command that opens the repository would need half a second more for a usual key. */
-    private void makeKeysCheap(String command, String output) throws IOException {
-        Path repository = work.resolve(value(command, "-r (\\S+)", "url: ([^\\s,}]+)"));
-        Matcher generated = GENERATED_PASSPHRASE.matcher(output);
-        CheapKey.replaceIn(
-                repository,
-                generated.find()
-                        ? generated.group()
-                        : Files.readString(work.resolve(
-                                        value(command, "--password-file (\\S+)", "passwordFile: ([^\\s,}]+)")))
-                                .strip());
-    }
-
-    /** What a command says, or else the settings. */
-    private String value(String command, String option, String setting) throws IOException {
-        Matcher said = Pattern.compile(option).matcher(command);
-        if (!said.find()) {
-            said = Pattern.compile(setting).matcher(Files.readString(work.resolve("jangada.yaml")));
-            assertThat(said.find()).as(setting).isTrue();
-        }
-        return said.group(1);
     }
 
     @Tag("full")

@@ -1,21 +1,25 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.status.TimeoutOption;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.JavaCommand;
 import dev.jangada.lab.Parts;
-import dev.jangada.lab.Run;
+import dev.jangada.repository.crypto.ScryptCost;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +38,18 @@ public record PackagedProgram(Path lib, List<String> jars) {
     /** Commands of tests end before the optimizing compiler pays off. */
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
-    private static final List<String> OPTIONS =
-            List.of(C1_ONLY, "-XX:+UseSerialGC", "-XX:-UsePerfData", "--enable-native-access=ALL-UNNAMED");
+    /** Cheap keys and a long timeout, as the root pom gives them to the JVM of the tests. */
+    static final String WEAK_KEYS = inherited(ScryptCost.WEAK_KEYS);
+
+    static final String LONG_TIMEOUT = inherited(TimeoutOption.DEFAULT_SECONDS);
+
+    private static final List<String> OPTIONS = List.of(
+            C1_ONLY,
+            WEAK_KEYS,
+            LONG_TIMEOUT,
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "--enable-native-access=ALL-UNNAMED");
 
     private static final Pattern TEST_ONLY =
             Pattern.compile("(junit|opentest4j|assertj|byte-buddy|archunit|surefire)-.*|test-classes");
@@ -45,18 +59,62 @@ public record PackagedProgram(Path lib, List<String> jars) {
 
     private static @Nullable PackagedProgram instance;
 
-    /** The program; the first call builds it. */
+    /** The program. The first call builds it, unless another JVM has done that for the same classes. */
     public static synchronized PackagedProgram get() {
         if (instance == null) {
-            Path folder = Run.newFolder("program-");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> Run.close(folder)));
-            try {
-                instance = build(folder);
+            Path folder = Path.of("target", "packaged-program").toAbsolutePath();
+            try (var file = FileChannel.open(
+                            Path.of(folder + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    var _ = file.lock()) {
+                Path built = folder.resolve("built-from");
+                String sources = sources();
+                if (!Files.exists(built) || !Files.readString(built).equals(sources)) {
+                    run(List.of("rm", "-rf", folder.toString()));
+                    build(Files.createDirectory(folder));
+                    Files.writeString(built, sources);
+                }
+                instance = in(folder);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
         return instance;
+    }
+
+    private static PackagedProgram in(Path folder) {
+        List<Path> entries = entries();
+        return new PackagedProgram(
+                folder.resolve("lib"),
+                IntStream.range(0, entries.size())
+                        .mapToObj(i -> i + "-"
+                                + String.valueOf(entries.get(i).getFileName()).replaceFirst("\\.jar$", "") + ".jar")
+                        .toList());
+    }
+
+    /** This JVM's class path, without what only tests use. */
+    private static List<Path> entries() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> Files.exists(entry)
+                        && !TEST_ONLY
+                                .matcher(String.valueOf(entry.getFileName()))
+                                .matches())
+                .toList();
+    }
+
+    /** A text that changes whenever the program would. */
+    private static String sources() throws IOException {
+        var text = new StringBuilder(tool("java") + Runtime.version() + OPTIONS);
+        for (Path entry : entries()) {
+            try (Stream<Path> files = Files.walk(entry)) {
+                files.sorted()
+                        .forEach(file -> text.append(file)
+                                .append(' ')
+                                .append(file.toFile().lastModified())
+                                .append('\n'));
+            }
+        }
+        return text.toString();
     }
 
     /** Starts {@link Main} in a child JVM. */
@@ -78,6 +136,10 @@ public record PackagedProgram(Path lib, List<String> jars) {
                 .collect(Collectors.joining("' '", "'", "'"));
     }
 
+    private static String inherited(String property) {
+        return "-D" + property + "=" + System.getProperty(property, "");
+    }
+
     private List<String> options() {
         return Stream.concat(
                         OPTIONS.stream(),
@@ -93,9 +155,10 @@ public record PackagedProgram(Path lib, List<String> jars) {
         return jars.stream().map(jar -> directory + "/" + jar).collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static PackagedProgram build(Path folder) throws IOException {
-        Path lib = Files.createDirectory(folder.resolve("lib"));
-        var program = new PackagedProgram(lib, copyClassPath(lib));
+    private static void build(Path folder) throws IOException {
+        PackagedProgram program = in(folder);
+        Path lib = Files.createDirectory(program.lib);
+        program.copyClassPath();
         var upgrade = new ArrayList<>(List.of(
                 tool("java"),
                 C1_ONLY,
@@ -107,32 +170,22 @@ public record PackagedProgram(Path lib, List<String> jars) {
         program.train(Files.createDirectory(folder.resolve("training")));
         Files.writeString(
                 lib.resolve("classpath"),
-                "classpath=" + program.classPath("$lib") + "\nJANGADA_JAVA_OPTS=" + C1_ONLY + "\n");
+                "classpath=" + program.classPath("$lib") + "\nJANGADA_JAVA_OPTS='"
+                        + String.join(" ", C1_ONLY, WEAK_KEYS, LONG_TIMEOUT) + "'\n");
         // On lab hosts, users other than root run it too.
         run(List.of("chmod", "-R", "go=rX", lib.toString()));
-        return program;
     }
 
-    /** Copies this JVM's class path as jars, because the cache takes no classes from directories. Returns their names. */
-    private static List<String> copyClassPath(Path lib) throws IOException {
-        var jars = new ArrayList<String>();
-        for (String element : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            Path entry = Path.of(element);
-            String name = String.valueOf(entry.getFileName());
-            if (element.isEmpty()
-                    || !Files.exists(entry)
-                    || TEST_ONLY.matcher(name).matches()) {
-                continue;
-            }
-            String jar = jars.size() + "-" + name.replaceFirst("\\.jar$", "") + ".jar";
-            if (Files.isDirectory(entry)) {
-                pack(entry, lib.resolve(jar));
+    /** Copies the class path as jars, because the cache takes no classes from directories. */
+    private void copyClassPath() throws IOException {
+        List<Path> entries = entries();
+        for (int i = 0; i < entries.size(); i++) {
+            if (Files.isDirectory(entries.get(i))) {
+                pack(entries.get(i), lib.resolve(jars.get(i)));
             } else {
-                Files.copy(entry, lib.resolve(jar));
+                Files.copy(entries.get(i), lib.resolve(jars.get(i)));
             }
-            jars.add(jar);
         }
-        return List.copyOf(jars);
     }
 
     private static void pack(Path directory, Path jar) throws IOException {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the release f912006 stored about hosts opens, whole: a backup with host files, recoveries, Kubespray runs, a cluster directory, users and
  * their audit log. {@code src/test/released/make-hosts} made the files with that release. No host is contacted here.
  */
+@Tag("long")
 class ReleasedHostFilesTest {
 
     private static final String STATE = "state";

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Holds, a copy, volume data with its own key, stored settings and the recovery sheet of a released version open whole, without a server.
  * {@code src/test/released/make-protected} made the files with that version, and says what they are.
  */
+@Tag("long")
 class ReleasedProtectionTest {
 
     private static final Path RELEASED = Path.of("src/test/released/v4");

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a released version stored while it ran unattended opens whole, without a server. {@code src/test/released/make-unattended} made the files
  * with that version, and says what they are.
  */
+@Tag("long")
 class ReleasedUnattendedTest {
 
     private static final Path RELEASED = Path.of("src/test/released/v3");

@@ -86,6 +86,8 @@ public final class Shell implements AutoCloseable {
         var commands = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
+                        PackagedProgram.WEAK_KEYS,
+                        PackagedProgram.LONG_TIMEOUT,
                         "-Duser.timezone=UTC",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",

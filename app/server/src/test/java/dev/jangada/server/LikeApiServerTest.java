@@ -24,7 +24,6 @@ import dev.jangada.operations.source.CommandHints;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
@@ -163,7 +162,7 @@ class LikeApiServerTest {
         repository = Repository.init(
                         new RepositoryLocation.Directory(folder.resolve("repository")).connect(),
                         "caju".toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository();
         var backups = new Backups(repository);
         try (EtcdClient etcd =

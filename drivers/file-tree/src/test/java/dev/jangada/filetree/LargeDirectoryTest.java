@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.ExtendedAttribute;
 import dev.jangada.repository.format.Id;
@@ -40,9 +39,7 @@ final class LargeDirectoryTest {
                     "target".repeat(10)));
             encoder.add(nodes.getLast());
         }
-        RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(128, 1, 1))
-                .withLockRegistry(directory.resolve("locks"));
+        RepositoryOptions options = RepositoryOptions.defaults().withLockRegistry(directory.resolve("locks"));
         try (Repository repository = Repository.init(
                                 new LocalBackend(directory.resolve("repository")), new char[] {'a'}, options)
                         .repository();

@@ -21,7 +21,6 @@ import dev.jangada.lab.SshServer;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.write.SnapshotWriter;
@@ -105,9 +104,7 @@ final class TreeLab implements AutoCloseable {
                 Optional.empty(),
                 Duration.ofMinutes(1));
         host = connect();
-        RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(128, 1, 1))
-                .withLockRegistry(directory.resolve("locks"));
+        RepositoryOptions options = RepositoryOptions.defaults().withLockRegistry(directory.resolve("locks"));
         repository = Repository.init(
                         new LocalBackend(directory.resolve("repository")), PASSPHRASE.toCharArray(), options)
                 .repository();

@@ -50,7 +50,7 @@ public record RepositoryOptions(
                 LockTiming.DEFAULT,
                 Optional.empty(),
                 LockWait.NONE,
-                ScryptCost.DEFAULT,
+                ScryptCost.ofNewKeys(),
                 WriteSettings.DEFAULT,
                 Optional.empty(),
                 Optional.empty());

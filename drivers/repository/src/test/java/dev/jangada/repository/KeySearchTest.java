@@ -8,6 +8,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FaultyBackend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.messages.RepositoryMessage;
@@ -36,7 +37,12 @@ class KeySearchTest {
 
     @BeforeEach
     void makeRepository() throws IOException {
-        Play.init(directory).close();
+        Repository.init(
+                        new LocalBackend(directory),
+                        Play.passphrase(),
+                        Play.options().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                .repository()
+                .close();
         keys = directory.resolve("keys");
         try (var files = Files.newDirectoryStream(keys)) {
             Path key = files.iterator().next();

@@ -30,7 +30,6 @@ import dev.jangada.lab.Parts;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.lock.LockTiming;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -79,7 +78,6 @@ public final class DrillLab implements AutoCloseable {
     /** Repository options with which nothing waits. */
     public static RepositoryOptions options() {
         return RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(10)));
     }
 

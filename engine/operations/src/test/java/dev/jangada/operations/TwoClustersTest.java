@@ -35,7 +35,6 @@ import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +164,7 @@ class TwoClustersTest {
         Repository.init(
                         new LocalBackend(home.resolve("repository")),
                         passphrase.toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository()
                 .close();
         var environment = Map.of("HOME", home.toString(), "TMPDIR", home.toString(), "JANGADA_PASSWORD", passphrase);

@@ -11,6 +11,9 @@ import picocli.CommandLine.Option;
 /** The time limit of the status checks, for {@code status} and the web UI. */
 public final class TimeoutOption {
 
+    /** The system property with which tests replace the default, because a machine that runs them is busy. */
+    public static final String DEFAULT_SECONDS = "jangada.test.statusTimeout";
+
     @Option(names = "--timeout", paramLabel = "DURATION", descriptionKey = "status.timeout")
     @Nullable
     private String timeout;
@@ -22,7 +25,7 @@ public final class TimeoutOption {
      */
     public Duration limit() {
         if (timeout == null) {
-            return StatusRequest.DEFAULT_LIMIT;
+            return Duration.ofSeconds(Long.getLong(DEFAULT_SECONDS, StatusRequest.DEFAULT_LIMIT.toSeconds()));
         }
         Duration limit = DurationText.parse("--timeout", timeout);
         if (limit.isZero() || limit.compareTo(Duration.ofHours(1)) > 0) {

@@ -3,7 +3,6 @@ package dev.jangada.cli.access;
 import static dev.jangada.cli.CliResult.jangada;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -35,7 +34,6 @@ class RepositoryAccessTest {
         wrong = secret("wrong", "wrong horse\n");
         CliResult made = jangada("repository", "init", "-r", place, "--password-file", right, "--no-cache");
         assertThat(made.code()).as(made.err()).isZero();
-        CheapKey.replaceIn(Path.of(place), "correct horse");
     }
 
     private String secret(String name, String text) throws IOException {

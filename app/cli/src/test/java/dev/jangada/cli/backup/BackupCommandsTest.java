@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.kube.model.Json;
@@ -53,7 +52,6 @@ final class BackupCommandsTest {
         environment.put("JANGADA_PASSWORD_FILE", password("first").toString());
         environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         assertThat(jangada("repository", "init").code()).isZero();
-        CheapKey.replaceIn(folder.resolve("repository"), "senha de first");
     }
 
     private Path password(String name) throws IOException {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.format.BackupLayout;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.PackagedProgram;
 import dev.jangada.cli.repository.ResticCli;
@@ -136,12 +135,9 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
                 settings(), Files.readString(settings()).replaceFirst("(?m)^cluster:\\n", "$0  " + line + "\n"));
     }
 
-    /** Makes the repository; on a directory with a key that takes no time. */
+    /** Creates the repository. */
     public void init() {
         must("repository", "init");
-        if (bucketOf.isEmpty()) {
-            CheapKey.replaceIn(Path.of(url), PASSPHRASE);
-        }
     }
 
     /** A backup, which must be complete; what {@code -o json} says of it. */

@@ -9,7 +9,6 @@ import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.kube.model.Json;
@@ -29,10 +28,12 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for copies in the settings, on a machine that pulls them and has no cluster. */
+@Tag("long")
 class CopiesTest {
     private final Path folder;
     private final RepositoryFixture first;
@@ -134,7 +135,6 @@ class CopiesTest {
                 .containsExactly("failing", "on");
 
         runAsItIs(0, advice(run(1, "backup copy --to usb").err()));
-        CheapKey.replaceIn(usb.repository(), "naufrágio");
         run(0, "backup copy --to usb");
         run(0, "status");
     }
@@ -169,7 +169,6 @@ class CopiesTest {
                 .containsPattern("(?m)^  nas +on +backups 3 h$")
                 .doesNotContain("repository init");
         run(0, "repository init");
-        CheapKey.replaceIn(first.repository(), "naufrágio");
         run(0, "backup copy -r nas --to " + first.repository());
         assertThat(json(0, "backup list").path("backups")).hasSize(2);
 

@@ -7,7 +7,6 @@ import dev.jangada.cli.CliResult;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
 import java.io.IOException;
@@ -33,10 +32,7 @@ public record RepositoryFixture(Path folder) {
     /** Makes the repository, the file with its passphrase, and {@code jangada.yaml}. */
     public static RepositoryFixture in(Path folder, String moreSettings) throws IOException {
         var planted = new RepositoryFixture(folder);
-        Repository.init(
-                        new LocalBackend(planted.repository()),
-                        PASSPHRASE.toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+        Repository.init(new LocalBackend(planted.repository()), PASSPHRASE.toCharArray(), RepositoryOptions.defaults())
                 .repository()
                 .close();
         Path passphrase = Files.writeString(folder.resolve("passphrase"), PASSPHRASE + "\n");

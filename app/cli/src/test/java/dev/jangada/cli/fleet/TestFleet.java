@@ -19,7 +19,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,7 +86,7 @@ record TestFleet(Path folder) {
     }
 
     static Repository init(Backend backend) {
-        RepositoryOptions cheap = RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1));
+        RepositoryOptions cheap = RepositoryOptions.defaults();
         return Repository.init(backend, PASSPHRASE.toCharArray(), cheap).repository();
     }
 

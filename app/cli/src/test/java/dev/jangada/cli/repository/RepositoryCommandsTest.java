@@ -4,7 +4,6 @@ import static dev.jangada.cli.CliResult.jangada;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.Standalone;
@@ -60,7 +59,6 @@ class RepositoryCommandsTest {
     private void init() {
         CliResult made = on("init");
         assertThat(made.code()).as(made.err()).isZero();
-        CheapKey.replaceIn(Path.of(place), PASSPHRASE);
     }
 
     private ResticCli restic() {

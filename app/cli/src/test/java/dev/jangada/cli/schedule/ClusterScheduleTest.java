@@ -8,7 +8,6 @@ import dev.jangada.cli.CliResult;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +111,7 @@ class ClusterScheduleTest {
         try (Repository repository = Repository.init(
                         new LocalBackend(folder.resolve("r")),
                         "a passphrase".toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository()) {
             RecorderSwitch.switchOn(repository, "c");
 

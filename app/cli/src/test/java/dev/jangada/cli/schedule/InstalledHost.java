@@ -3,16 +3,13 @@ package dev.jangada.cli.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.PackagedProgram;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.SystemdHost;
-import dev.jangada.repository.format.Id;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -75,11 +72,6 @@ record InstalledHost(SystemdHost host, ControlPlane cluster, String when) implem
         var _ = host.run("mkdir", "-p", METRICS_DIRECTORY).orFail();
         settings("");
         must("repository", "init");
-        String keys = REPOSITORY + "/keys/";
-        String usual = keys + host.run("ls", keys).orFail().strip();
-        byte[] cheap = CheapKey.insteadOf(host.read(usual).getBytes(StandardCharsets.UTF_8), PASSPHRASE);
-        host.write(keys + Id.of(cheap), new String(cheap, StandardCharsets.UTF_8));
-        var _ = host.run("rm", usual).orFail();
     }
 
     private void program(String file, String text) {

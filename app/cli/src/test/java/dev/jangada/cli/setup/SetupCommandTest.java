@@ -3,7 +3,6 @@ package dev.jangada.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.files.PrivateFiles;
@@ -266,7 +265,6 @@ final class SetupCommandTest {
                     + hostKey(run("setup -r ~/first --dry-run").out());
             Files.writeString(home.resolve("typed"), "a senha do farol");
             succeeds("repository init -r ~/first --password-file ~/typed");
-            CheapKey.replaceIn(home.resolve("first"), "a senha do farol");
             Files.createDirectories(settings("prod").getParent());
             Files.writeString(
                     settings("prod"), "# Ask Ana first\nonFailure: [/bin/true]\nvolumes: false\ndrill: false\n");
@@ -278,7 +276,6 @@ final class SetupCommandTest {
                     "node1 (127.0.0.1): control-plane",
                     node.keyFile().toString(),
                     "jangada recover run --from backup:latest");
-            CheapKey.replaceIn(home.resolve("first"), passphrase);
             Files.writeString(home.resolve("typed"), passphrase);
             lose(".config", ".kube", ".cache", ".ssh/known_hosts");
             Files.move(home.resolve("first"), home.resolve("rescued"));
@@ -359,7 +356,6 @@ final class SetupCommandTest {
         use(cluster);
         Files.writeString(home.resolve("typed"), "a senha do farol");
         succeeds("repository init -r ~/first --password-file ~/typed");
-        CheapKey.replaceIn(home.resolve("first"), "a senha do farol");
         assertThat(succeeds("setup -r ~/first --cluster prod --password-file ~/typed --yes"))
                 .contains("Print the recovery sheet");
         assertThat(run("status").err()).contains("Print it, then delete");
@@ -393,7 +389,6 @@ final class SetupCommandTest {
             assertThat(opens("copy", "a senha do farol")).isNotZero();
 
             lose(".config", ".kube", ".cache", ".ssh", "first");
-            CheapKey.replaceIn(home.resolve("copy"), newer);
             Files.writeString(home.resolve("typed"), newer);
             assertThat(succeeds("setup --yes --password-file ~/typed -r " + url + login))
                     .as("the cluster is running, so one command is enough")

@@ -50,6 +50,7 @@ class ManualSiteTest {
     @BeforeAll
     void start(@TempDir Path folder) throws IOException, InterruptedException {
         Process build = new ProcessBuilder(
+                        Parts.withUserEnvironment(),
                         "sh",
                         "-c",
                         Parts.installed("npm", "npm") + " ci --prefer-offline --no-audit --no-fund && npm run build")

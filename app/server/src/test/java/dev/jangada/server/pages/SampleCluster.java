@@ -28,7 +28,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.server.data.ServedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -119,7 +118,7 @@ final class SampleCluster {
         Repository.init(
                         new RepositoryLocation.Directory(folder.resolve("repository")).connect(),
                         PASSPHRASE.toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository()
                 .close();
         return new SampleCluster(folder, kubeconfig);

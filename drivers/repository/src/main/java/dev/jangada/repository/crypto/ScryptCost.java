@@ -14,10 +14,18 @@ public record ScryptCost(int n, int r, int p) {
      */
     public static final ScryptCost DEFAULT = new ScryptCost(1 << 15, 8, 3);
 
+    /** The system property with which tests get keys that cost next to nothing, and protect as little. */
+    public static final String WEAK_KEYS = "jangada.test.weakKeys";
+
     /** The memory limit for key files made by others, in bytes. */
     private static final long MAX_MEMORY = 1L << 30;
 
     private static final int MAX_REPETITIONS = 64;
+
+    /** Returns the cost of the keys that this process creates. */
+    public static ScryptCost ofNewKeys() {
+        return Boolean.getBoolean(WEAK_KEYS) ? new ScryptCost(128, 1, 1) : DEFAULT;
+    }
 
     /** Whether scrypt accepts these parameters. Source: RFC 7914, section 2: N is below 2^(128 · r / 8). */
     boolean isValid() {

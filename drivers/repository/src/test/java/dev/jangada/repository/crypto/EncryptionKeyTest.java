@@ -3,9 +3,13 @@ package dev.jangada.repository.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.lab.CommandResult;
+import dev.jangada.repository.RepositoryOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -83,5 +87,26 @@ class EncryptionKeyTest {
                 .as("what RFC 7914 excludes")
                 .isFalse();
         assertThat(ScryptCost.DEFAULT.isAffordable()).isTrue();
+    }
+
+    @Test
+    void onlyTestsCreateWeakKeys() {
+        assertThat(CommandResult.of(
+                                List.of(
+                                        Path.of(System.getProperty("java.home"), "bin", "java")
+                                                .toString(),
+                                        "-cp",
+                                        System.getProperty("java.class.path"),
+                                        NewKeyCost.class.getName()),
+                                new byte[0])
+                        .orFail())
+                .isEqualTo(new ScryptCost(32768, 8, 3).toString());
+    }
+
+    /** Prints the cost in a JVM without the options of the tests. */
+    static final class NewKeyCost {
+        static void main() {
+            System.out.print(RepositoryOptions.defaults().newKeyCost());
+        }
     }
 }

@@ -5,7 +5,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.backend.RetryPolicy;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.lock.LockTiming;
@@ -29,7 +28,6 @@ public final class Play {
     /** Options with which nothing waits. */
     public static RepositoryOptions options() {
         return RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(10)))
                 .withRetryPolicy(RetryPolicy.silent(
                         Backoff.doubling(Duration.ZERO, Duration.ZERO).withRetries(3)));

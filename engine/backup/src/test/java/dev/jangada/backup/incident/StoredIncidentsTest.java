@@ -10,7 +10,6 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class StoredIncidentsTest {
         repository = Repository.init(
                         new RepositoryLocation.Directory(folder.resolve("repository")).connect(),
                         "caju".toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository();
         writer = ChangeWriter.open(repository, "lab", folder.resolve("spool"), ChangeWriter.DEFAULT_SPOOL_BYTES);
         timeline = writer.begin("1", Script.FIRST_REVISION, Script.START);

@@ -8,7 +8,6 @@ import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.backend.RetryPolicy;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.crypto.KeyFile;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.lock.LockTiming;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +30,6 @@ public final class PlainRepository {
     /** Options with which nothing waits. */
     public static RepositoryOptions options() {
         return RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(10)))
                 .withRetryPolicy(RetryPolicy.silent(
                         Backoff.doubling(Duration.ZERO, Duration.ZERO).withRetries(1)));

@@ -13,7 +13,6 @@ import dev.jangada.lab.ControlPlane;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.lock.LockTiming;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +40,6 @@ public final class Shore {
     /** Options with which nothing waits. */
     public static RepositoryOptions options() {
         return RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(10)));
     }
 

@@ -14,7 +14,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.backend.RetryPolicy;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.io.IOException;
@@ -51,7 +50,6 @@ class BackupRulesTest {
     @Test
     void aVerdictThatCannotBeRecordedIsOnlyAWarning() throws IOException {
         RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withRetryPolicy(RetryPolicy.silent(
                         Backoff.doubling(Duration.ZERO, Duration.ZERO).withRetries(1)));
         Path place = folder.resolve("repository");

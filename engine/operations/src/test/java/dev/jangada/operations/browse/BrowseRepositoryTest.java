@@ -15,7 +15,6 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.lock.LockTiming;
 import dev.jangada.repository.write.DirectoryWriter;
@@ -58,7 +57,6 @@ class BrowseRepositoryTest {
     void createRepository(@TempDir Path temporary) {
         directory = temporary;
         RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(1)));
         repository = Repository.init(new LocalBackend(directory.resolve("repository")), "senha".toCharArray(), options)
                 .repository();

@@ -20,7 +20,6 @@ import dev.jangada.repository.KeyMigration;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.Backend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
@@ -87,7 +86,6 @@ public final class StoredNights implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ZERO));
 
         Map<String, String> environment =

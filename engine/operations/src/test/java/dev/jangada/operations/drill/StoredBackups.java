@@ -10,7 +10,6 @@ import dev.jangada.lab.source.FakeSource;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.lock.LockTiming;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,7 +26,6 @@ record StoredBackups(Path directory, Repository repository) implements AutoClose
 
     static StoredBackups in(Path directory) {
         RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(1024, 8, 1))
                 .withLocks(new LockTiming(Duration.ofMinutes(5), Duration.ofMinutes(30), Duration.ofMillis(1)));
         return new StoredBackups(
                 directory,

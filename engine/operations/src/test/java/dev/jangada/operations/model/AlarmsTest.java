@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which notifications real scheduled runs send: one for each cause, and one that says how it has ended. */
 @Timeout(600)
+@Tag("long")
 class AlarmsTest {
 
     private final FakeTime time = new FakeTime();
@@ -178,14 +180,19 @@ class AlarmsTest {
     }
 
     @Test
-    void aClockThatIsBehindHidesNoFailedVolume() {
-        assertThat(night()).isEmpty();
+    void aClockThatIsBehindHidesNoFailedVolume(@TempDir Path other) throws IOException {
+        // Only the clock of a file server shows that the earlier run has the right date.
+        try (var withFileServer = new Machine(other, time, cluster, true)) {
+            var _ = withFileServer.run(Commands::scheduleRun);
 
-        time.setError(Duration.ofDays(-20));
-        cluster.unreachableHosts.addAll(FakeCluster.HOSTS);
-        assertThat(night()).isNotEmpty();
+            time.pass(Duration.ofDays(1));
+            time.setError(Duration.ofDays(-20));
+            cluster.unreachableHosts.addAll(FakeCluster.HOSTS);
+            var _ = withFileServer.run(Commands::scheduleRun);
 
-        assertThat(new Alarms(machine).status().has(FindingType.VOLUME_GAPS)).isTrue();
+            assertThat(new Alarms(withFileServer).status().has(FindingType.VOLUME_GAPS))
+                    .isTrue();
+        }
     }
 
     @Test

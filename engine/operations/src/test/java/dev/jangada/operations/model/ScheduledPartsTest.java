@@ -29,12 +29,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volumes and the copies of scheduled runs, for a few nights on the fakes of the model test. */
+@Tag("long")
 class ScheduledPartsTest {
     private static final int LARGE_BYTES = 200_000;
 

@@ -12,7 +12,6 @@ import dev.jangada.operations.access.FakeUser;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class SwitchRecorderTest {
         this.repository = Repository.init(
                         new LocalBackend(folder.resolve("repository")),
                         "passphrase".toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(1024, 8, 1)))
+                        RepositoryOptions.defaults())
                 .repository();
     }
 

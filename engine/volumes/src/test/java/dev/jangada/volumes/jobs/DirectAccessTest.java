@@ -10,7 +10,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.backend.s3.BucketLookup;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
@@ -30,9 +29,7 @@ final class DirectAccessTest {
     @Test
     void aCaptureWhoseDataIsNotInThisRepositoryFails(@TempDir Path folder) {
         try (Repository volumes = Repository.init(
-                                new LocalBackend(folder),
-                                "a senha".toCharArray(),
-                                RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(16, 1, 1)))
+                                new LocalBackend(folder), "a senha".toCharArray(), RepositoryOptions.defaults())
                         .repository();
                 SnapshotWriter writer = volumes.write(Optional.empty())) {
             var access = new DirectAccess(

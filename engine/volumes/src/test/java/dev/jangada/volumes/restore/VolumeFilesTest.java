@@ -23,7 +23,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.VolumePath;
@@ -107,9 +106,7 @@ final class VolumeFilesTest {
                 HostValue.NONE,
                 HostValue.NONE,
                 HostValue.NONE));
-        RepositoryOptions options = RepositoryOptions.defaults()
-                .withNewKeyCost(new ScryptCost(128, 1, 1))
-                .withLockRegistry(folder.resolve("locks"));
+        RepositoryOptions options = RepositoryOptions.defaults().withLockRegistry(folder.resolve("locks"));
         repository = Repository.init(new LocalBackend(folder.resolve("repository")), "for tests".toCharArray(), options)
                 .repository();
         store = new VolumeStore(repository);

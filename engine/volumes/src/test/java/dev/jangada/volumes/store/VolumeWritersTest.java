@@ -7,7 +7,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.lock.Locks;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.nio.file.Path;
@@ -20,9 +19,7 @@ final class VolumeWritersTest {
     void volumesShareOneLockAndALostOneFailsOnlyThoseThatAreBeingWritten(@TempDir Path folder) {
         var origin = new Origin("cais", Optional.empty(), Optional.empty(), "jangada");
         try (Repository outer = Repository.init(
-                        new LocalBackend(folder),
-                        "a senha".toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(16, 1, 1)))
+                        new LocalBackend(folder), "a senha".toCharArray(), RepositoryOptions.defaults())
                 .repository()) {
             Locks locks = outer.createNested().locks();
             try (VolumeWriters writers = new VolumeStore(outer).writers();

@@ -16,7 +16,6 @@ import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.StorageOptions;
 import dev.jangada.repository.backend.s3.BucketLookup;
-import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.volumes.mover.CaptureTask;
 import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.worker.WorkerProtocol.Reply;
@@ -71,10 +70,7 @@ final class WorkerTest {
     }
 
     private static Repository init(RepositoryLocation location) {
-        return Repository.init(
-                        location.connect(),
-                        PASSPHRASE.toCharArray(),
-                        RepositoryOptions.defaults().withNewKeyCost(new ScryptCost(16, 1, 1)))
+        return Repository.init(location.connect(), PASSPHRASE.toCharArray(), RepositoryOptions.defaults())
                 .repository();
     }
 
