@@ -30,7 +30,7 @@ jobs:
           programs: full
       - run: .ci/shard --prepare
       - id: list
-        run: echo "shards=$(.ci/shard --list-json)" >>"$GITHUB_OUTPUT"
+        run: echo "shards=$(.ci/shard --list-json shards full)" >>"$GITHUB_OUTPUT"
 
   shard:
     needs: programs

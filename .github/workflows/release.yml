@@ -23,6 +23,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # .ci/release looks for the commits of .ci/passed.
+          fetch-depth: 0
       - uses: ./.github/actions/tools
         with:
           programs: none

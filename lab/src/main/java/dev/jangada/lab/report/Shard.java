@@ -6,26 +6,48 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 
 /**
- * A named group of the tests that are tagged {@code full}, as the file {@code .ci/shards} lists them.
+ * A named group of the tests that {@code ./run-tests} leaves out, as the file {@code .ci/shards} lists them.
  *
  * @param classes simple names of test classes; an ambiguous one has the end of its package before it, as {@code filetree/RoundTripTest}
  */
-record Shard(String name, List<String> classes) {
-    /** All shards, in the order of the file. */
+record Shard(Kind kind, String name, List<String> classes) {
+
+    /** The sections of the file. */
+    enum Kind {
+        CORE,
+        SLICES,
+        SHARDS,
+        /** Has the tests of its classes that are tagged {@code full}. The other kinds have their other long tests. */
+        FULL
+    }
+
+    /** All groups, in the order of the file. */
     static List<Shard> all() throws IOException {
-        var classes = new LinkedHashMap<String, List<String>>();
-        for (String line : Files.readAllLines(Parts.root().resolve(".ci/shards"))) {
-            if (!line.isBlank() && !line.startsWith("#")) {
+        return parse(Files.readAllLines(Parts.root().resolve(".ci/shards")));
+    }
+
+    static List<Shard> parse(List<String> lines) {
+        var shards = new LinkedHashMap<String, Shard>();
+        Kind section = Kind.CORE;
+        for (String line : lines) {
+            if (line.startsWith("[")) {
+                section = Kind.valueOf(line.replaceAll("\\W", "").toUpperCase(Locale.ROOT));
+            } else if (!line.isBlank() && !line.startsWith("#")) {
                 List<String> words = List.of(line.split(" +"));
-                classes.computeIfAbsent(words.getFirst(), _ -> new ArrayList<>())
-                        .addAll(words.subList(1, words.size()));
+                Kind kind = section;
+                Shard shard =
+                        shards.computeIfAbsent(words.getFirst(), name -> new Shard(kind, name, new ArrayList<>()));
+                if (shard.kind != kind) {
+                    throw new IllegalArgumentException(".ci/shards has the name " + shard.name + " in two sections");
+                }
+                // The other words name programs.
+                words.stream().filter(word -> word.endsWith("Test")).forEach(shard.classes::add);
             }
         }
-        return classes.entrySet().stream()
-                .map(shard -> new Shard(shard.getKey(), shard.getValue()))
-                .toList();
+        return List.copyOf(shards.values());
     }
 
     /** Whether an entry of a shard means this class, or the one that it is nested in. */
@@ -33,7 +55,13 @@ record Shard(String name, List<String> classes) {
         return className.replaceFirst("\\$.*", "").endsWith("." + entry.replace('/', '.'));
     }
 
-    boolean contains(String className) {
-        return classes.stream().anyMatch(entry -> names(entry, className));
+    boolean contains(TestMethod test) {
+        return classes.stream().anyMatch(entry -> has(entry, test));
+    }
+
+    /** Whether one of the entries selects a test. A class that could not be loaded has unknown tags, so every entry that names it does. */
+    boolean has(String entry, TestMethod test) {
+        return names(entry, test.className())
+                && (test.isUnknown() || (test.needsShard() && test.isFull() == (kind == Kind.FULL)));
     }
 }

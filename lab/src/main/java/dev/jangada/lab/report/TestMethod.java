@@ -39,9 +39,22 @@ record TestMethod(String className, String name, Set<String> tags) {
                 || className.startsWith("dev.jangada.dist.");
     }
 
-    /** A class that could not be loaded has unknown tags, so it belongs to the shard that names it. */
-    boolean belongsTo(Shard shard) {
-        return shard.contains(className) && (tags.contains("full") || name.equals(ANY_METHOD));
+    boolean isFull() {
+        return tags.contains("full");
+    }
+
+    /** Whether only a {@link Shard} runs it. */
+    boolean needsShard() {
+        return (isLong() || isFull()) && !tags.contains("kubespray");
+    }
+
+    boolean needsOnlyJava() {
+        return tags.contains("long") && !tags.contains("lab") && !tags.contains("root");
+    }
+
+    /** Whether it stands for all tests of a class that could not be loaded. */
+    boolean isUnknown() {
+        return name.equals(ANY_METHOD);
     }
 
     /** The tests of all classes named {@code …Test} in a directory. */

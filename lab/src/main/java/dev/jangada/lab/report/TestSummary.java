@@ -30,10 +30,10 @@ public final class TestSummary {
     enum Scope {
         /** Those of {@code ./run-tests}. */
         SHORT,
-        /** Those of {@code .ci/run}. */
-        ALL,
         /** Those of one {@link Shard}. */
         SHARD,
+        /** Those of both, in {@code .ci/run}. */
+        GATE,
         /** Whatever the options of Maven selected. */
         SELECTED
     }
@@ -92,7 +92,7 @@ public final class TestSummary {
     /**
      * Exits with 1 if anything failed.
      *
-     * @param arguments the time at which the run began; its {@link Scope}, for a shard as {@code shard=NAME}; and its steps that failed
+     * @param arguments the time at which the run began; its {@link Scope}, with shards as {@code shard=NAME} or {@code gate=NAME,NAME}; and its steps that failed
      */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         var reports = new ArrayList<Report>();
@@ -105,14 +105,17 @@ public final class TestSummary {
             return;
         }
         List<TestMethod> tests = tests(scope, reports);
-        if (scope == Scope.SHARD) {
-            Shard shard = Shard.all().stream()
-                    .filter(candidate -> candidate.name().equals(selection.getLast()))
-                    .findFirst()
-                    .orElseThrow();
-            tests = tests.stream().filter(test -> test.belongsTo(shard)).toList();
+        var placement = new Placement(Shard.all());
+        List<String> mistakes = scope == Scope.SHORT || scope == Scope.GATE ? placement.mistakes(tests) : List.of();
+        if (scope == Scope.SHARD || scope == Scope.GATE) {
+            List<String> names = List.of(selection.getLast().split(","));
+            tests = tests.stream()
+                    .filter(test -> (scope == Scope.GATE && !test.needsShard())
+                            || placement.of(test).stream().map(Shard::name).anyMatch(names::contains))
+                    .toList();
         }
         var summary = new TestSummary(scope, System.getProperty("user.name").equals("root"), tests, reports);
+        summary.failures.addAll(mistakes);
         summary.failures.addAll(List.of(arguments).subList(2, arguments.length));
         summary.lines().forEach(System.out::println);
         System.exit(summary.failures.isEmpty() ? 0 : 1);
@@ -149,14 +152,14 @@ public final class TestSummary {
         if (test.tags().contains("kubespray")) {
             return Optional.of("need a checkout of Kubespray: see -Pkubespray in CONTRIBUTING.md");
         }
-        if (test.tags().contains("full") && scope != Scope.SHARD) {
+        if (test.isFull() && scope != Scope.SHARD) {
             return Optional.of("belong to the full run: see .ci/shard in CONTRIBUTING.md");
         }
         if (test.tags().contains("root") && !root) {
-            return Optional.of("need root: run ./mvnw verify as root");
+            return Optional.of("need root");
         }
         if (test.isLong() && scope == Scope.SHORT) {
-            return Optional.of("belong to the long run, with the static checks and the packages: ./mvnw verify");
+            return Optional.of("belong to the long run: see .ci/run in CONTRIBUTING.md");
         }
         return Optional.empty();
     }

@@ -46,8 +46,10 @@ final class ShardTest {
         List<String> classes = sources.keySet().stream()
                 .filter(name -> name.endsWith("Test") && hasFullTests(name))
                 .toList();
-        List<String> entries =
-                Shard.all().stream().flatMap(shard -> shard.classes().stream()).toList();
+        List<String> entries = Shard.all().stream()
+                .filter(shard -> shard.kind() == Shard.Kind.FULL)
+                .flatMap(shard -> shard.classes().stream())
+                .toList();
 
         assertThat(classes)
                 .as("with its own tag, and with an inherited one")

@@ -54,8 +54,8 @@ final class TestSummaryTest {
                 .containsExactly(
                         "Tests that did not run:",
                         "     1  belong to the full run: see .ci/shard in CONTRIBUTING.md",
-                        "     1  belong to the long run, with the static checks and the packages: ./mvnw verify",
-                        "     1  need root: run ./mvnw verify as root",
+                        "     1  belong to the long run: see .ci/run in CONTRIBUTING.md",
+                        "     1  need root",
                         "     2  no etcd",
                         "     1  no restic",
                         "2 passed, 0 failed");
@@ -67,7 +67,7 @@ final class TestSummaryTest {
         report("long", "<testcase name='twice'/><testcase name='hosts'/>");
 
         assertThat(summary(
-                        Scope.ALL,
+                        Scope.GATE,
                         true,
                         test("twice"),
                         test("wrong"),

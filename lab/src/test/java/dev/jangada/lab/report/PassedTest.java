@@ -1,0 +1,98 @@
+package dev.jangada.lab.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.Parts;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the scripts in {@code .ci} record and decide, in a small Git repository. Stand-ins replace Maven and the summary. */
+final class PassedTest {
+
+    private static final String COMMIT = "git add -A; git commit -q --allow-empty -m change";
+
+    @TempDir
+    private Path checkout;
+
+    @BeforeEach
+    void aCheckout() {
+        var _ = run("""
+                git init -q; git config user.name test; git config user.email test@example.com
+                mkdir .ci lab bin; cp "$root"/.ci/{run,shard,shards.sh,release} .ci; echo '# Passed' >.ci/passed
+                printf '[core]\\ncore ATest\\n[slices]\\none BTest\\ntwo CTest helm\\n[full]\\nlong DTest\\n' >.ci/shards
+                for name in mvnw run-tests .ci/lint lab/{prefetch,prerequisites}; do echo '#!/bin/sh' >$name; chmod +x $name; done
+                printf '#!/bin/sh\\necho "summary of $2"; [ -z "$FAILS" ]' >lab/test-summary
+                printf '#!/bin/sh\\necho "${USER_ID:-0}"' >bin/id; chmod +x lab/* bin/*
+                echo '  <version>2.0.0</version>' >pom.xml; echo '## [2.0.0] - 2040-01-01' >CHANGELOG.md; echo target >.gitignore
+                """ + COMMIT).orFail();
+    }
+
+    private CommandResult run(String script) {
+        String git = Parts.installed("git", "git");
+        return CommandResult.of(
+                List.of(
+                        "bash",
+                        "-ec",
+                        "cd \"$0\"; root=$1; PATH=$0/bin:$PATH; export GIT_CONFIG_GLOBAL=/dev/null; hash " + git + "\n"
+                                + script,
+                        checkout.toString(),
+                        Parts.root().toString()),
+                new byte[0]);
+    }
+
+    private List<String> stale() {
+        return run(".ci/shard --stale | cut -d' ' -f1").orFail().lines().toList();
+    }
+
+    @Test
+    void onlyAPassOfAllTestsOnACleanTreeIsRecorded() {
+        assertThat(run("FAILS=yes .ci/shard one").exit()).isOne();
+        assertThat(run("USER_ID=1000 .ci/shard one").orFail()).contains("only root");
+        assertThat(run("touch new; .ci/shard one; rm new").orFail()).contains("has changes");
+        assertThat(stale()).containsExactly("one", "two", "long");
+
+        String head = run(".ci/shard one long >&2; git rev-parse HEAD").orFail().strip();
+
+        assertThat(checkout.resolve(".ci/passed")).hasContent("# Passed\nlong " + head + "\none " + head);
+        assertThat(stale()).containsExactly("two");
+    }
+
+    @Test
+    void aPassIsStaleAfterSixtyCommits() {
+        var _ = run(".ci/shard one two long; for i in {1..59}; do " + COMMIT + "; done")
+                .orFail();
+        assertThat(stale()).isEmpty();
+
+        var _ = run(COMMIT + "; .ci/shard two").orFail();
+
+        assertThat(stale()).containsExactly("one", "long");
+    }
+
+    @Test
+    void theGateRunsTheSliceThatPassedLongestAgoAndOnlyListsWhatIsStale() {
+        assertThat(run(".ci/run").orFail()).contains("summary of gate=core,one", "long  ");
+        assertThat(run(COMMIT + "; .ci/run").orFail()).contains("summary of gate=core,two");
+        assertThat(run(COMMIT + "; FAILS=yes .ci/run").stdout()).contains("summary of gate=core,one");
+        assertThat(run(COMMIT + "; .ci/run").orFail()).contains("summary of gate=core,one");
+    }
+
+    @Test
+    void aReleaseNeedsAPassOfEachSinceTheLastOne() {
+        String release = COMMIT + "; git tag -f v2.0.0; .ci/release build v2.0.0";
+        var _ = run(".ci/shard one two; " + COMMIT + "; git tag v1.0.0; " + COMMIT + "; .ci/shard two")
+                .orFail();
+
+        CommandResult refused = run(release);
+
+        assertThat(refused.exit()).isOne();
+        assertThat(refused.stderr()).endsWith(".ci/shard one long\n");
+        assertThat(run(".ci/shard one long; printf '#!/bin/sh\\nexit 7' >mvnw; " + release)
+                        .exit())
+                .as("the build begins")
+                .isEqualTo(7);
+    }
+}
