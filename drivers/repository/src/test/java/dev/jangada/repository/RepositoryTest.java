@@ -70,7 +70,8 @@ class RepositoryTest {
         Files.writeString(key, "{}");
         refuses(Play.PASSPHRASE, ExitCode.CORRUPT, "is damaged");
         byte[] costly = new String(soundKey, StandardCharsets.UTF_8)
-                .replace("\"N\":1024", "\"N\":1073741824")
+                .replaceFirst("\"N\":\\d+", "\"N\":1073741824")
+                .replaceFirst("\"r\":\\d+", "\"r\":8")
                 .getBytes(StandardCharsets.UTF_8);
         Files.write(key, costly);
         refuses(Play.PASSPHRASE, ExitCode.CORRUPT, "is damaged");
