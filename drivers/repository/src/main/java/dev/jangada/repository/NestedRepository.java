@@ -8,13 +8,16 @@ import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.MoveNotice;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
+import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.record.SnapshotLosses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the nested repository of an open repository open. Thread-safe. */
-final class NestedRepository {
+/** Keeps the nested repository of an open repository open, and answers for its key and its record. Thread-safe. */
+public final class NestedRepository {
 
     /** A process that runs for long looks this often whether another one has moved the volume data. */
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
@@ -69,7 +72,46 @@ final class NestedRepository {
         return open;
     }
 
-    synchronized boolean hasOwnKey() {
+    /** As {@link Repository#createNested}, but a new one gets a key of its own if that of another repository has one. */
+    public Repository createLike(Repository other) {
+        return create(other.nestedRepository().hasOwnKey());
+    }
+
+    /** Returns its record, even if it has vanished; empty if it neither exists nor has a recorded snapshot. */
+    public Optional<RecordOfSnapshots> record() {
+        return find().map(Repository::record)
+                .or(() -> Optional.of(outer.inUseBelow(nesting.shared()).record())
+                        .filter(gone -> !gone.recorded().isEmpty()));
+    }
+
+    /** As {@link Repository#acceptLosses}, even if it has vanished. */
+    public SnapshotLosses acceptLosses() {
+        return find().map(Repository::acceptLosses)
+                .or(() -> record().map(RecordOfSnapshots::accept))
+                .orElse(SnapshotLosses.NONE);
+    }
+
+    /** Whether it has {@link Repository#suspectPacks}. Makes no request. */
+    public boolean hasSuspectPacks() {
+        return ifOpen().filter(volumes -> !volumes.suspectPacks().isEmpty()).isPresent();
+    }
+
+    /**
+     * Checks that restic can open it with exactly the passphrases of the outer repository.
+     *
+     * @return damage with {@link ExitCode#CORRUPT}, and warnings with {@link ExitCode#DONE}
+     */
+    public List<Problem> problems() {
+        return nesting.problems();
+    }
+
+    /** Returns what gives it a key of its own. Makes no request. */
+    public KeyMigration keyMigration() {
+        return new KeyMigration(outer, nesting, this);
+    }
+
+    /** Whether it exists and has a key of its own. */
+    public synchronized boolean hasOwnKey() {
         return find().isPresent() && hasOwnKey;
     }
 
@@ -80,12 +122,18 @@ final class NestedRepository {
                 : Optional.empty();
     }
 
-    boolean hasSharedData() {
+    /** Whether it has snapshots that are encrypted with the master key of the outer repository, so that Jobs need a migration first. */
+    public boolean hasSharedKey() {
         return nesting.active().filter(SharedKeyStorage.class::isInstance).isPresent()
                 && !nesting.shared().data(FileKind.SNAPSHOT).isEmpty();
     }
 
-    synchronized NestedAccess access() {
+    /**
+     * Returns what {@link Repository#openNested} needs. If there are no volume backups yet, it creates the repository with a key of its own.
+     *
+     * @throws Problem if {@link #hasSharedKey}
+     */
+    public synchronized NestedAccess access() {
         outer.requireSame();
         requireNoSharedData();
         Repository found = create(true);
@@ -105,12 +153,12 @@ final class NestedRepository {
         return new NestedAccess(
                 own.key(),
                 own.configuration(),
-                outer.lockPeriod().map(LockPeriod::protectFor),
+                outer.objectLocks().period().map(LockPeriod::protectFor),
                 outer.damageLog().read(DamageLog.Scope.NESTED).damage().packs());
     }
 
     private void requireNoSharedData() {
-        if (hasSharedData()) {
+        if (hasSharedKey()) {
             throw new Problem(ExitCode.REFUSED, RepositoryMessage.NESTED_KEY_SHARED, outer.location());
         }
     }

@@ -6,7 +6,6 @@ import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.CachingBackend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
-import dev.jangada.repository.backend.LockPeriod;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.RetryingBackend;
 import dev.jangada.repository.backend.UploadLock;
@@ -40,7 +39,6 @@ import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.versions.OldVersions;
-import dev.jangada.repository.versions.Renewal;
 import dev.jangada.repository.versions.VersionedBucket;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
@@ -177,7 +175,7 @@ public final class Repository implements AutoCloseable {
     /**
      * Opens only the nested repository, without a passphrase and without a request outside its directory.
      *
-     * @param outer the location of the repository whose {@link #nestedAccess} it is
+     * @param outer the location of the repository whose {@link NestedRepository#access} it is
      * @throws Problem if the location has no such repository
      */
     public static Repository openNested(RepositoryLocation outer, NestedAccess access, RepositoryOptions options) {
@@ -268,41 +266,13 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the object locks and old versions of this repository, without the nested one; empty if it is not in a bucket. */
     public Optional<VersionedBucket> bucket() {
-        return direct.versions().map(_ -> new VersionedBucket(direct, files(), lockPeriod()));
+        return direct.versions()
+                .map(_ -> new VersionedBucket(direct, files(), objectLocks().period()));
     }
 
-    /** Returns how long files are locked; empty if they are not. */
-    public Optional<LockPeriod> lockPeriod() {
-        return options.objectLock().map(UploadLock::period);
-    }
-
-    /**
-     * Sets and extends the object locks of this repository and the nested one. Needs a {@link #lockPeriod}.
-     *
-     * @param last the result of the last renewal, which saves requests
-     * @throws Problem if a file cannot be locked
-     */
-    public Renewal renewObjectLocks(Optional<Renewal> last) {
-        boolean hasLosses = Stream.concat(Stream.of(record), nestedRecord().stream())
-                .anyMatch(part -> !part.losses().isEmpty());
-        VersionedBucket outer = requireObjectLock();
-        List<VersionedBucket> inner;
-        // A directory that one listing shows as empty would stay without locks.
-        try (var _ = listingTwice()) {
-            inner = Stream.concat(nested().flatMap(Repository::bucket).stream(), formerNestedBucket().stream())
-                    .toList();
-        }
-        return outer.renew(inner, last, hasLosses);
-    }
-
-    /**
-     * Returns the {@link #bucket}.
-     *
-     * @throws Problem if it is none, or has no object lock
-     */
-    public VersionedBucket requireObjectLock() {
-        VersionedBucket.requireObjectLock(direct);
-        return bucket().orElseThrow();
+    /** Returns the object locks of this repository and the nested one. */
+    public ObjectLocks objectLocks() {
+        return new ObjectLocks(this, direct, options.objectLock().map(UploadLock::period));
     }
 
     /** Returns what tells whether a bucket keeps files that were deleted or overwritten. */
@@ -381,6 +351,11 @@ public final class Repository implements AutoCloseable {
         return nested.find();
     }
 
+    /** Returns what concerns the {@link #nested} repository as a whole: its key, its record and its creation. */
+    public NestedRepository nestedRepository() {
+        return nested;
+    }
+
     /** Opens a subdirectory that does not have the volume data, or not yet. Makes no request. */
     Repository below(NestedStorage storage) {
         return below(storage, Optional.empty());
@@ -400,13 +375,6 @@ public final class Repository implements AutoCloseable {
         return record;
     }
 
-    /** Returns the record of the {@link #nested} repository, even if that has vanished; empty if there is neither that nor a recorded snapshot. */
-    public Optional<RecordOfSnapshots> nestedRecord() {
-        return nested().map(Repository::record)
-                .or(() -> Optional.of(inUseBelow(nesting.shared()).record())
-                        .filter(gone -> !gone.recorded().isEmpty()));
-    }
-
     /**
      * Records that the snapshots which exist are all there should be, so that deletions continue. Takes a shared lock.
      *
@@ -419,13 +387,6 @@ public final class Repository implements AutoCloseable {
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }
-    }
-
-    /** The same for the {@link #nested} repository. */
-    public SnapshotLosses acceptNestedLosses() {
-        return nested().map(Repository::acceptLosses)
-                .or(() -> nestedRecord().map(RecordOfSnapshots::accept))
-                .orElse(SnapshotLosses.NONE);
     }
 
     /** Makes every listing twice until the result is closed, also in the nested repository. For work that deletes what it has not seen. */
@@ -456,49 +417,6 @@ public final class Repository implements AutoCloseable {
      */
     public Repository createNested() {
         return nested.create(false);
-    }
-
-    /** As {@link #createNested}, but a new one gets a key of its own if that of another repository has one. */
-    public Repository createNestedLike(Repository other) {
-        return nested.create(other.hasOwnNestedKey());
-    }
-
-    /** Whether the {@link #nested} repository exists and has a key of its own. */
-    public boolean hasOwnNestedKey() {
-        return nested.hasOwnKey();
-    }
-
-    /** Returns what gives the {@link #nested} repository a key of its own. Makes no request. */
-    public KeyMigration nestedKeyMigration() {
-        return new KeyMigration(this, nesting, nested);
-    }
-
-    /** Returns the versions in the directory that the {@link #nested} repository had before it got its own key; empty if it has none, or is not in a bucket. */
-    public Optional<VersionedBucket> formerNestedBucket() {
-        return bucket().flatMap(_ -> nested.former()).flatMap(Repository::bucket);
-    }
-
-    /** Whether the volume backups are encrypted with the master key of this repository, so that Jobs need a migration first. */
-    public boolean hasSharedNestedKey() {
-        return nested.hasSharedData();
-    }
-
-    /**
-     * Returns what {@link #openNested} needs. If there are no volume backups yet, it creates the nested repository with a key of its own.
-     *
-     * @throws Problem if {@link #hasSharedNestedKey}
-     */
-    public NestedAccess nestedAccess() {
-        return nested.access();
-    }
-
-    /**
-     * Checks that restic can open the {@link #nested} repository with exactly the passphrases of this one.
-     *
-     * @return damage with {@link ExitCode#CORRUPT}, and warnings with {@link ExitCode#DONE}
-     */
-    public List<Problem> nestedProblems() {
-        return nesting.problems();
     }
 
     /** Returns the locks, to list and remove them. */
@@ -574,13 +492,6 @@ public final class Repository implements AutoCloseable {
     /** Returns the packs that this process could not read or find, and that no {@link #check} has read since. */
     public Set<Id> suspectPacks() {
         return index.suspects();
-    }
-
-    /** Whether the {@link #nested} repository has {@link #suspectPacks}. Makes no request. */
-    public boolean hasSuspectNestedPacks() {
-        return nested.ifOpen()
-                .filter(volumes -> !volumes.suspectPacks().isEmpty())
-                .isPresent();
     }
 
     /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */

@@ -115,7 +115,8 @@ class DiskFullTest {
         try (Repository repository = open()) {
             Play.save(repository.createNested(), large, Optional.empty());
 
-            assertThatThrownBy(() -> repository.nestedKeyMigration().plan())
+            assertThatThrownBy(
+                            () -> repository.nestedRepository().keyMigration().plan())
                     .isInstanceOfSatisfying(
                             Problem.class, problem -> assertThat(problem.code()).isEqualTo("migration-no-space"));
         }

@@ -95,7 +95,7 @@ class KeyMigrationTest {
     }
 
     static void migrate(Repository outer, KeyMigration.Listener listener) {
-        KeyMigration migration = outer.nestedKeyMigration();
+        KeyMigration migration = outer.nestedRepository().keyMigration();
         var _ = migration.plan();
         migration.move(listener);
         migration.deleteOld();
@@ -136,9 +136,9 @@ class KeyMigrationTest {
     private void mustBeMigrated() throws IOException {
         mustHaveEverything();
         try (Repository outer = open()) {
-            assertThat(outer.hasSharedNestedKey()).isFalse();
-            assertThat(outer.hasOwnNestedKey()).isTrue();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().hasSharedKey()).isFalse();
+            assertThat(outer.nestedRepository().hasOwnKey()).isTrue();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
             assertThat(outer.nested().orElseThrow().check(PackSelection.all()).isHealed())
                     .isTrue();
         }
@@ -169,7 +169,7 @@ class KeyMigrationTest {
     void resticReadsTheResultAndNothingIsStoredAgain() throws IOException {
         var copied = new LongAdder();
         try (Repository outer = open()) {
-            KeyMigration.Plan plan = outer.nestedKeyMigration().plan();
+            KeyMigration.Plan plan = outer.nestedRepository().keyMigration().plan();
             assertThat(place.resolve("volume-data")).doesNotExist();
             migrate(outer, new KeyMigration.Listener() {
                 @Override
@@ -179,7 +179,8 @@ class KeyMigrationTest {
             });
             assertThat(copied.sum()).isBetween(240_000L, plan.bytesToCopy());
 
-            try (Repository job = Repository.openNested(new LocalBackend(place), outer.nestedAccess(), Play.options());
+            try (Repository job = Repository.openNested(
+                            new LocalBackend(place), outer.nestedRepository().access(), Play.options());
                     var writer = job.write(Optional.empty())) {
                 writer.root().file("file", PLAIN, content(1));
                 WrittenSnapshot again = writer.finish(Play.snapshot("x"));
@@ -216,8 +217,9 @@ class KeyMigrationTest {
                 mustHaveEverything();
                 unlock();
                 try (Repository outer = open()) {
-                    switched.add(outer.hasOwnNestedKey());
-                    assertThat(outer.hasSharedNestedKey()).isNotEqualTo(outer.hasOwnNestedKey());
+                    switched.add(outer.nestedRepository().hasOwnKey());
+                    assertThat(outer.nestedRepository().hasSharedKey())
+                            .isNotEqualTo(outer.nestedRepository().hasOwnKey());
                     Id meanwhile = store(outer.createNested(), 3);
                     migrate();
                     mustBeMigrated();
@@ -282,7 +284,7 @@ class KeyMigrationTest {
         Clock clock = ((InstantSource) () -> Instant.now().plusSeconds(ahead.get())).withZone(ZoneOffset.UTC);
         try (Repository server = Repository.open(
                 new LocalBackend(place), Play.passphrase(), Play.options().withClock(clock))) {
-            assertThat(server.hasOwnNestedKey()).isFalse();
+            assertThat(server.nestedRepository().hasOwnKey()).isFalse();
             migrate();
             ahead.set(60);
 
@@ -302,7 +304,7 @@ class KeyMigrationTest {
 
         assertThat(files("volumes")).isEqualTo(before);
         try (Repository outer = open()) {
-            assertThat(outer.hasSharedNestedKey()).isTrue();
+            assertThat(outer.nestedRepository().hasSharedKey()).isTrue();
         }
     }
 
@@ -344,7 +346,9 @@ class KeyMigrationTest {
                     new LocalBackend(place), UnlockedRepository.unlock(new LocalBackend(place), Play.passphrase())));
             old.locks().unlock(true);
             store(old, 3);
-            assertThat(outer.nestedProblems()).extracting(Problem::code).containsExactly("nested-left-behind");
+            assertThat(outer.nestedRepository().problems())
+                    .extracting(Problem::code)
+                    .containsExactly("nested-left-behind");
             try (var _ = old.locks().lockShared()) {
                 assertThatThrownBy(this::migrate).hasMessageContaining("older version");
             }
@@ -359,7 +363,7 @@ class KeyMigrationTest {
         Id removed;
         try (Repository outer = open()) {
             removed = outer.keys().add("leaked".toCharArray());
-            outer.nestedKeyMigration().move(KeyMigration.Listener.NONE);
+            outer.nestedRepository().keyMigration().move(KeyMigration.Listener.NONE);
             outer.keys().remove(removed.brief());
         }
         assertThat(files("")).noneMatch(file -> file.endsWith(removed.toString()));

@@ -92,7 +92,7 @@ class NestingTest {
             write(outer);
 
             assertThat(outer.nested()).isEmpty();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
             assertThat(outer.packBytes()).isPositive();
             outer.keys().remove(outer.keys().add(OTHER).brief());
             assertThatThrownBy(outer::createNested).satisfies(hasProblem(RepositoryMessage.S3_DENIED, "volumes"));
@@ -118,7 +118,7 @@ class NestingTest {
             outer.keys().change(OTHER);
             assertThat(opensInner(OTHER)).isTrue();
             assertThat(opensInner(Play.passphrase())).isFalse();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
         }
     }
 
@@ -134,13 +134,13 @@ class NestingTest {
             Files.delete(inner().resolve("keys/" + added));
 
             outer.keys().remove(alsoRemoved.brief());
-            assertThat(outer.nestedProblems())
+            assertThat(outer.nestedRepository().problems())
                     .satisfiesExactly(
                             hasProblem(RepositoryMessage.NESTED_KEY_MISSING, inner().toString(), added.brief()),
                             hasProblem(RepositoryMessage.NESTED_KEY_STALE, inner().toString(), removed.brief()));
 
             outer.createNested();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
             assertThat(opensInner(OTHER)).isFalse();
             assertThat(opensInner("third".toCharArray())).isTrue();
         }
@@ -153,7 +153,7 @@ class NestingTest {
             outer.keys().change(OTHER);
 
             assertThat(outer.nested()).isEmpty();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
             assertThatThrownBy(outer::createNested)
                     .satisfies(hasProblem(RepositoryMessage.NESTED_FOREIGN, inner().toString()));
         }
@@ -176,7 +176,7 @@ class NestingTest {
                             .tree(written.snapshot().tree())
                             .read("file"))
                     .hasBinaryContent(new byte[] {1, 2, 3});
-            assertThat(outer.nestedProblems())
+            assertThat(outer.nestedRepository().problems())
                     .satisfiesExactly(hasProblem(RepositoryMessage.NESTED_CONFIG, inner().toString()));
 
             outer.createNested();

@@ -85,8 +85,8 @@ class OwnKeyTest {
         NestedAccess access;
         try (Repository outer = Play.init(place())) {
             outer.keys().add(OTHER);
-            access = outer.nestedAccess();
-            assertThat(outer.hasSharedNestedKey()).isFalse();
+            access = outer.nestedRepository().access();
+            assertThat(outer.nestedRepository().hasSharedKey()).isFalse();
             assertThat(access.configuration().polynomial())
                     .isEqualTo(outer.configuration().polynomial());
         }
@@ -113,7 +113,7 @@ class OwnKeyTest {
         NestedAccess access;
         try (Repository outer = Play.init(place())) {
             write(outer);
-            access = outer.nestedAccess();
+            access = outer.nestedRepository().access();
         }
         try (Repository job = asJob(access)) {
             write(job);
@@ -179,7 +179,7 @@ class OwnKeyTest {
     @Test
     void theKeyIsNeverShown() {
         try (Repository outer = Play.init(place())) {
-            NestedAccess access = outer.nestedAccess();
+            NestedAccess access = outer.nestedRepository().access();
             String key = HexFormat.of().formatHex(access.key().bytes());
 
             assertThat(access.toString()).doesNotContain(key);
@@ -202,8 +202,8 @@ class OwnKeyTest {
         try (Repository outer = Play.init(place())) {
             write(outer.createNested());
 
-            assertThat(outer.hasSharedNestedKey()).isTrue();
-            assertThatThrownBy(outer::nestedAccess).hasMessageContaining("jangada repository migrate");
+            assertThat(outer.nestedRepository().hasSharedKey()).isTrue();
+            assertThatThrownBy(outer.nestedRepository()::access).hasMessageContaining("jangada repository migrate");
             assertThat(own()).doesNotExist();
         }
     }
@@ -212,22 +212,22 @@ class OwnKeyTest {
     void aVolumeRepositoryWithoutBackupsNeedsNoneUnlessOneIsRunning() {
         try (Repository outer = Play.init(place())) {
             try (var _ = outer.createNested().write(Optional.empty())) {
-                assertThatThrownBy(outer::nestedAccess)
+                assertThatThrownBy(outer.nestedRepository()::access)
                         .isInstanceOfSatisfying(
                                 Problem.class,
                                 problem -> assertThat(Locks.isInUse(problem)).isTrue());
             }
-            outer.nestedAccess();
+            outer.nestedRepository().access();
 
             assertThat(outer.nested().orElseThrow().location()).isEqualTo(own().toString());
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
         }
     }
 
     @Test
     void aJobStoresAgainWhatIsKnownToBeDamaged() throws IOException {
         try (Repository outer = Play.init(place())) {
-            try (Repository job = asJob(outer.nestedAccess())) {
+            try (Repository job = asJob(outer.nestedRepository().access())) {
                 write(job);
                 assertThat(write(job).newBytes()).isZero();
             }
@@ -236,7 +236,7 @@ class OwnKeyTest {
                     .collect(Collectors.toSet());
             outer.damageLog().replace(outer.damageLog().read(DamageLog.Scope.NESTED), new KnownDamage(packs, Set.of()));
 
-            try (Repository job = asJob(outer.nestedAccess())) {
+            try (Repository job = asJob(outer.nestedRepository().access())) {
                 assertThat(write(job).newBytes()).isPositive();
             }
         }
@@ -246,8 +246,8 @@ class OwnKeyTest {
     void aJobDoesNotWriteIntoAnotherRepository() {
         try (Repository other = Play.init(folder.resolve("other"));
                 Repository outer = Play.init(place())) {
-            outer.nestedAccess();
-            assertThatThrownBy(() -> asJob(other.nestedAccess()))
+            outer.nestedRepository().access();
+            assertThatThrownBy(() -> asJob(other.nestedRepository().access()))
                     .isInstanceOfSatisfying(
                             Problem.class,
                             problem -> assertThat(problem.message()).isEqualTo(RepositoryMessage.REPOSITORY_REPLACED));
@@ -257,7 +257,7 @@ class OwnKeyTest {
     @Test
     void passphrasesAreAddedChangedAndRemovedInBoth() {
         try (Repository outer = Play.init(place())) {
-            outer.nestedAccess();
+            outer.nestedRepository().access();
 
             Id added = outer.keys().add(OTHER);
             assertThat(opensOwn(OTHER)).isTrue();
@@ -269,7 +269,7 @@ class OwnKeyTest {
             outer.createNested();
             assertThat(opensOwn(OTHER)).isTrue();
             assertThat(opensOwn(Play.passphrase())).isFalse();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
         }
     }
 
@@ -279,10 +279,10 @@ class OwnKeyTest {
             outer.keys().add(OTHER);
         }
         try (Repository outer = Play.open(place())) {
-            outer.nestedAccess();
+            outer.nestedRepository().access();
 
             assertThat(opensOwn(OTHER)).isTrue();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
         }
     }
 
@@ -294,10 +294,10 @@ class OwnKeyTest {
             String plain = Files.readString(added).replaceFirst(",\"jangada_volume_data\":\"[^\"]+\"", "");
             Files.delete(added);
             earlier = Keys.save(new LocalBackend(place()), KeyFile.parse(plain.getBytes(StandardCharsets.UTF_8)));
-            outer.nestedAccess();
+            outer.nestedRepository().access();
 
             assertThat(opensOwn(OTHER)).isFalse();
-            assertThat(outer.nestedProblems())
+            assertThat(outer.nestedRepository().problems())
                     .singleElement()
                     .satisfies(problem ->
                             assertThat(problem.getMessage()).contains(earlier.brief(), "repository migrate"));
@@ -305,11 +305,13 @@ class OwnKeyTest {
         try (Repository outer = Repository.open(new LocalBackend(place()), OTHER, Play.options())) {
             outer.createNested();
             assertThat(opensOwn(OTHER)).isTrue();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
 
             // As restic or an earlier release does.
             Files.delete(place().resolve("keys/" + earlier));
-            assertThat(outer.nestedProblems()).extracting(Problem::code).containsExactly("nested-twin-stale");
+            assertThat(outer.nestedRepository().problems())
+                    .extracting(Problem::code)
+                    .containsExactly("nested-twin-stale");
             outer.createNested();
             outer.createNested();
             assertThat(opensOwn(OTHER)).isFalse();
@@ -319,7 +321,7 @@ class OwnKeyTest {
     @Test
     void theDataIsFoundWithoutTheNoticeOrItsConfig() throws IOException {
         try (Repository outer = Play.init(place());
-                Repository job = asJob(outer.nestedAccess())) {
+                Repository job = asJob(outer.nestedRepository().access())) {
             write(job);
         }
         Files.move(place().resolve("volumes"), folder.resolve("deleted"));
@@ -330,9 +332,11 @@ class OwnKeyTest {
         Files.delete(own().resolve("config"));
         try (Repository outer = Play.open(place())) {
             assertThat(outer.nested().orElseThrow().snapshots().all()).hasSize(1);
-            assertThat(outer.nestedProblems()).extracting(Problem::code).containsExactly("nested-config");
-            outer.nestedAccess();
-            assertThat(outer.nestedProblems()).isEmpty();
+            assertThat(outer.nestedRepository().problems())
+                    .extracting(Problem::code)
+                    .containsExactly("nested-config");
+            outer.nestedRepository().access();
+            assertThat(outer.nestedRepository().problems()).isEmpty();
         }
     }
 
@@ -341,7 +345,7 @@ class OwnKeyTest {
         Play.init(own()).close();
         List<Path> before = files(own());
         try (Repository outer = Play.init(place())) {
-            assertThatThrownBy(outer::nestedAccess).hasMessageContaining("unrelated");
+            assertThatThrownBy(outer.nestedRepository()::access).hasMessageContaining("unrelated");
             write(outer.createNested());
             outer.keys().change(OTHER);
         }

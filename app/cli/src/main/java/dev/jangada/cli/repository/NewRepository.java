@@ -50,7 +50,8 @@ public record NewRepository(
             Repository.Initialized made = opener.init(passphrase);
             try (Repository repository = made.repository()) {
                 repository
-                        .lockPeriod()
+                        .objectLocks()
+                        .period()
                         .ifPresent(period -> jangada.globals()
                                 .user()
                                 .notices()

@@ -48,8 +48,10 @@ final class RepositoryInfoCommand implements Callable<Integer> {
             if (output.isJson()) {
                 ObjectNode json = Json.object().put("formatVersion", 1);
                 json(repository, json);
-                volumes.ifPresent(
-                        nested -> json(nested, json.putObject("volumes").put("ownKey", repository.hasOwnNestedKey())));
+                volumes.ifPresent(nested -> json(
+                        nested,
+                        json.putObject("volumes")
+                                .put("ownKey", repository.nestedRepository().hasOwnKey())));
                 JsonOutput.print(jangada.terminal(), json);
             } else {
                 text(repository);

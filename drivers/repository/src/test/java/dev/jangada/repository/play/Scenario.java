@@ -85,11 +85,11 @@ public final class Scenario {
 
     /** Gives the nested repository a key of its own. */
     public static void migrate(Repository repository) {
-        KeyMigration migration = repository.nestedKeyMigration();
+        KeyMigration migration = repository.nestedRepository().keyMigration();
         assertThat(migration.plan().snapshots()).isOne();
         migration.move(KeyMigration.Listener.NONE);
         migration.deleteOld();
-        assertThat(repository.nestedProblems()).isEmpty();
+        assertThat(repository.nestedRepository().problems()).isEmpty();
     }
 
     /** restic finds a repository and its nested one intact, and restores the files of {@link #backUpAndPrune}. */

@@ -300,7 +300,7 @@ class RecordOfSnapshotsTest {
     void oneEmptyListingDoesNotUndoAMigration() {
         on("", repository -> {
             Id snapshot = save(repository.createNested());
-            repository.nestedKeyMigration().move(KeyMigration.Listener.NONE);
+            repository.nestedRepository().keyMigration().move(KeyMigration.Listener.NONE);
             return snapshot;
         });
         var isNextEmpty = new AtomicBoolean(true);
@@ -382,16 +382,27 @@ class RecordOfSnapshotsTest {
     void theRecordOfTheVolumesOutlastsTheirDirectoryAndFollowsAMigration() throws IOException {
         on("", repository -> save(repository.createNested()));
         Set<Id> moved = on("", repository -> {
-            KeyMigration migration = repository.nestedKeyMigration();
+            KeyMigration migration = repository.nestedRepository().keyMigration();
             migration.move(KeyMigration.Listener.NONE);
             migration.deleteOld();
-            assertThat(repository.nestedRecord().orElseThrow().losses().isEmpty())
+            assertThat(repository
+                            .nestedRepository()
+                            .record()
+                            .orElseThrow()
+                            .losses()
+                            .isEmpty())
                     .isTrue();
             return repository.nested().orElseThrow().snapshots().ids();
         });
         delete("volumes", "volume-data");
 
-        assertThat(on("", repository -> repository.nestedRecord().orElseThrow().losses())
+        assertThat(on(
+                                "",
+                                repository -> repository
+                                        .nestedRepository()
+                                        .record()
+                                        .orElseThrow()
+                                        .losses())
                         .vanished())
                 .containsOnlyKeys(moved);
     }
@@ -403,7 +414,7 @@ class RecordOfSnapshotsTest {
         delete("volumes/snapshots/" + lost);
 
         assertThatThrownBy(() -> on("", repository -> {
-                    repository.nestedKeyMigration().move(KeyMigration.Listener.NONE);
+                    repository.nestedRepository().keyMigration().move(KeyMigration.Listener.NONE);
                     return true;
                 }))
                 .satisfies(problem("snapshots-not-accounted-for"));

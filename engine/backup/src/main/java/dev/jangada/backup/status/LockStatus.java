@@ -39,7 +39,7 @@ public record LockStatus(Protection.Row row, List<Fact> facts) {
     static Optional<LockStatus> of(Repository repository, Set<Id> backups, boolean isDamaged) {
         return repository.bucket().map(bucket -> {
             var facts = new ArrayList<Fact>();
-            Optional<Duration> period = repository.lockPeriod().map(LockPeriod::protectFor);
+            Optional<Duration> period = repository.objectLocks().period().map(LockPeriod::protectFor);
             Protection.Row row;
             boolean isHidden = repository.oldVersions().hideRepository();
             try {

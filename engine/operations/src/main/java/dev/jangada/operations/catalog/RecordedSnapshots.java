@@ -49,7 +49,11 @@ public record RecordedSnapshots(Function<String[], String> command, Repository r
 
     /** The losses of the volume data, with one entry for each volume, as the damage log has them. */
     public Set<KnownDamage.Loss> volumeLosses() {
-        return named(repository.nestedRecord().map(RecordOfSnapshots::losses).orElse(SnapshotLosses.NONE));
+        return named(repository
+                .nestedRepository()
+                .record()
+                .map(RecordOfSnapshots::losses)
+                .orElse(SnapshotLosses.NONE));
     }
 
     private static Set<KnownDamage.Loss> named(SnapshotLosses losses) {
@@ -77,7 +81,9 @@ public record RecordedSnapshots(Function<String[], String> command, Repository r
      */
     public VanishedSnapshots accept() {
         try (var _ = repository.listingTwice()) {
-            return vanished(repository.acceptLosses(), new OpenDamage(named(repository.acceptNestedLosses())));
+            return vanished(
+                    repository.acceptLosses(),
+                    new OpenDamage(named(repository.nestedRepository().acceptLosses())));
         }
     }
 }

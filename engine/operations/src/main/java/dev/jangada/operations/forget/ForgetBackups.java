@@ -147,7 +147,7 @@ public final class ForgetBackups {
                             Stream.of(repository.record()),
                             request.scope() == Scope.WITHOUT_VOLUMES
                                     ? Stream.empty()
-                                    : repository.nestedRecord().stream())
+                                    : repository.nestedRepository().record().stream())
                     .forEach(record -> complete.put(record, record.requireComplete()));
             var forget = new ForgetBackups(cluster, repository, request);
             if (request.ids().isEmpty()) {

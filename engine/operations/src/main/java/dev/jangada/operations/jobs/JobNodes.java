@@ -82,11 +82,11 @@ public final class JobNodes {
                 .filter(first ->
                         WorkerStorage.supports(first) && first.toString().equals(repository.location()));
         try {
-            if (location.isEmpty() && repository.hasSharedNestedKey()) {
+            if (location.isEmpty() && repository.nestedRepository().hasSharedKey()) {
                 return Optional.empty();
             }
             // Also without a use for it today, so that a new volume repository never needs a migration.
-            NestedAccess access = repository.nestedAccess();
+            NestedAccess access = repository.nestedRepository().access();
             return location.map(first -> new DirectAccess(
                     WorkerStorage.of(first, credentialsFile(), access),
                     repository.nested().orElseThrow()));

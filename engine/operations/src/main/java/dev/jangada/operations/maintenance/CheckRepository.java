@@ -321,7 +321,7 @@ public final class CheckRepository {
                         }
                     }
                     case NESTED -> {
-                        if (isSuspect || repository.hasSuspectNestedPacks()) {
+                        if (isSuspect || repository.nestedRepository().hasSuspectPacks()) {
                             recorder.checkVolumes(PackSelection.none(), true, Optional.empty(), CheckProgress.NONE);
                         }
                     }

@@ -169,7 +169,7 @@ final class DamageRecorder {
                         problem.map(why -> why.in(Locale.ENGLISH)).stream().toList()));
             }
         }));
-        return new Volumes(report, missing, repository.nestedProblems(), damage);
+        return new Volumes(report, missing, repository.nestedRepository().problems(), damage);
     }
 
     /** The volume backups that any backup or moment lacks. */

@@ -75,10 +75,13 @@ final class HealFromCopy {
             hasChanges |= ChangeLogHealing.run(repository, copy, cluster, damaged, keepChangesSince(cluster), warn);
         }
         copy.nested().ifPresent(volumes -> {
-            Set<Id> vanished =
-                    repository.nestedRecord().map(HealFromCopy::vanishedTrees).orElse(Set.of());
+            Set<Id> vanished = repository
+                    .nestedRepository()
+                    .record()
+                    .map(HealFromCopy::vanishedTrees)
+                    .orElse(Set.of());
             if (!vanished.isEmpty()) {
-                bytes += repository.createNestedLike(copy).healFrom(volumes, vanished);
+                bytes += repository.nestedRepository().createLike(copy).healFrom(volumes, vanished);
             }
             fromRecord.vanished();
             found.volumes().ifPresent(part -> part(repository.nested().orElseThrow(), volumes, part.report()));
@@ -163,7 +166,7 @@ final class HealFromCopy {
                                 .map(VolumeBackup::id)
                                 .toList();
         if (!there.isEmpty()) {
-            Repository healed = repository.createNestedLike(copy);
+            Repository healed = repository.nestedRepository().createLike(copy);
             long added = copyBack(volumes, healed, there).stream()
                     .filter(back -> !back.existed())
                     .count();

@@ -70,8 +70,10 @@ final class Losses {
      * @param report empty if there is no volume repository
      */
     static KnownDamage volumes(Optional<CheckReport> report, MissingVolumes missing, RepositoryCatalog catalog) {
-        String directory =
-                (catalog.repository().hasOwnNestedKey() ? Handle.OWN_KEY_DIRECTORY : Handle.NESTED_DIRECTORY) + "/";
+        String directory = (catalog.repository().nestedRepository().hasOwnKey()
+                        ? Handle.OWN_KEY_DIRECTORY
+                        : Handle.NESTED_DIRECTORY)
+                + "/";
         Set<KnownDamage.Loss> losses =
                 report.map(found -> files(found, directory)).orElseGet(HashSet::new);
         var damaged = new HashSet<VolumeBackup>();

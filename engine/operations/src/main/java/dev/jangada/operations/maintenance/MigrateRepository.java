@@ -27,10 +27,10 @@ public final class MigrateRepository {
     public MigrateRepository(Cluster cluster, Repository repository) {
         this.cluster = cluster;
         this.repository = repository;
-        this.migration = repository.nestedKeyMigration();
+        this.migration = repository.nestedRepository().keyMigration();
         this.plan = migration.plan();
         if (needsLocks()) {
-            var _ = repository.requireObjectLock();
+            var _ = repository.objectLocks().require();
         }
     }
 
@@ -39,7 +39,7 @@ public final class MigrateRepository {
     }
 
     private boolean needsLocks() {
-        return plan.oldBytes() > 0 && repository.lockPeriod().isPresent();
+        return plan.oldBytes() > 0 && repository.objectLocks().period().isPresent();
     }
 
     /**
@@ -65,7 +65,7 @@ public final class MigrateRepository {
             var _ = new ProtectRepository(repository).run(true);
         }
         migration.deleteOld();
-        repository.nestedProblems().stream()
+        repository.nestedRepository().problems().stream()
                 .map(problem -> problem.message() == RepositoryMessage.NESTED_LEFT_BEHIND
                         ? problem.with(ExitCode.INCOMPLETE)
                         : problem)

@@ -27,7 +27,8 @@ public final class ProtectRepository {
     public ProtectRepository(Repository repository) {
         this.repository = repository;
         this.period = repository
-                .lockPeriod()
+                .objectLocks()
+                .period()
                 .orElseThrow(() -> new Problem(ExitCode.USAGE, UpkeepMessage.PROTECT_NOT_SET, repository.location()));
     }
 
@@ -37,7 +38,7 @@ public final class ProtectRepository {
      * @throws Problem if they cannot be locked there
      */
     public Instant plan() {
-        return repository.requireObjectLock().now().plus(period.length());
+        return repository.objectLocks().require().now().plus(period.length());
     }
 
     /** The consequence, unless the repository has been protected before. */
@@ -57,7 +58,7 @@ public final class ProtectRepository {
         Optional<Renewal> last = LockRecord.read(repository).renewal();
         Renewal renewal;
         try {
-            renewal = repository.renewObjectLocks(last.filter(_ -> !checksAll));
+            renewal = repository.objectLocks().renew(last.filter(_ -> !checksAll));
         } catch (Problem problem) {
             try {
                 new LockRecord(last, Optional.of(problem.code())).save(repository);

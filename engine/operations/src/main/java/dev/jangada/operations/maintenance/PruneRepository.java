@@ -186,6 +186,7 @@ public final class PruneRepository {
             return own;
         }
         return repository
+                .objectLocks()
                 .formerNestedBucket()
                 .map(former -> own.and(former.expire(mayDelete)))
                 .orElse(own);

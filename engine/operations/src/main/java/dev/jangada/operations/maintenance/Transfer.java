@@ -142,7 +142,7 @@ final class Transfer {
         if (!needed.isEmpty()) {
             volumes.addAll(copy(
                     source.nested().orElseThrow(),
-                    target.createNestedLike(source),
+                    target.nestedRepository().createLike(source),
                     needed.stream().map(VolumeBackup::id).toList(),
                     listener::volume,
                     (id, problem) -> lost.add(new Problem(

@@ -156,7 +156,7 @@ class RescueTest extends OnServer {
         assertThat(result.volumes()).isEqualTo(3);
         assertIntact(3, "data@0", "data@1", "data@2");
         try (Repository rescued = openRescued()) {
-            assertThat(rescued.hasOwnNestedKey()).isTrue();
+            assertThat(rescued.nestedRepository().hasOwnKey()).isTrue();
         }
     }
 

@@ -83,7 +83,7 @@ class VolumeCheckTest {
     @Test
     void dataWithAKeyOfItsOwnIsReadToo(@TempDir Path directory) {
         try (StoredBackups stored = StoredBackups.in(directory)) {
-            var _ = stored.repository().nestedAccess();
+            var _ = stored.repository().nestedRepository().access();
             Backup backup = stored.backUp(TIME);
             writeVolume(stored, backup);
 

@@ -97,7 +97,7 @@ class MigrateRepositoryTest {
         stored.backUpWith(2, "data");
 
         assertThat(copy().volumes()).extracting(CopiedSnapshot::existed).containsExactly(true, true, false);
-        assertThat(second.repository().hasSharedNestedKey()).isTrue();
+        assertThat(second.repository().nestedRepository().hasSharedKey()).isTrue();
 
         second.migrate();
         assertThat(copy().volumes()).extracting(CopiedSnapshot::existed).containsExactly(true, true, true);
@@ -109,7 +109,7 @@ class MigrateRepositoryTest {
         copy();
 
         assertThat(second.volumes()).containsExactly("data@0", "data@1");
-        assertThat(second.repository().hasOwnNestedKey()).isTrue();
+        assertThat(second.repository().nestedRepository().hasOwnKey()).isTrue();
     }
 
     @ParameterizedTest

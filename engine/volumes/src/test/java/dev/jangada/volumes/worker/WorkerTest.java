@@ -79,7 +79,10 @@ final class WorkerTest {
                 WorkerProtocol.VERSION,
                 "node1",
                 "pod",
-                WorkerStorage.of(location, folder.resolve("credentials"), outer.nestedAccess()));
+                WorkerStorage.of(
+                        location,
+                        folder.resolve("credentials"),
+                        outer.nestedRepository().access()));
     }
 
     /** Returns the replies without those about progress. */

@@ -67,11 +67,12 @@ class AppendOnlyTest {
     void jobsNeedNoPermissionToDeleteInANewRepository() throws IOException {
         RepositoryLocation location = location(server.endpoint());
         try (Repository repository = Scenario.init(location);
-                Repository job = Repository.openNested(location, repository.nestedAccess(), Play.options())) {
+                Repository job = Repository.openNested(
+                        location, repository.nestedRepository().access(), Play.options())) {
             WrittenSnapshot written = Play.save(job, Scenario.tree(folder, 1), Optional.empty());
 
             assertThat(repository.createNested().snapshots().all()).containsOnlyKeys(written.id());
-            assertThat(repository.nestedProblems()).isEmpty();
+            assertThat(repository.nestedRepository().problems()).isEmpty();
         }
     }
 
@@ -119,7 +120,8 @@ class AppendOnlyTest {
             assertThatThrownBy(() -> repository.forget(List.of(first.id()))).satisfies(problem("rest-append-only"));
             assertThatThrownBy(() -> repository.prune(PruneOptions.DEFAULT, _ -> true))
                     .satisfies(problem("rest-append-only"));
-            assertThatThrownBy(() -> repository.nestedKeyMigration().plan())
+            assertThatThrownBy(
+                            () -> repository.nestedRepository().keyMigration().plan())
                     .satisfies(problem("migration-may-not-delete"));
             assertThat(place.resolve("volume-data")).doesNotExist();
             assertThat(repository.locks().list()).isEmpty();

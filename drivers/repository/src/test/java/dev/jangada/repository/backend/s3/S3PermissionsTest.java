@@ -192,7 +192,8 @@ class S3PermissionsTest {
             assertThat(repository.bucket().orElseThrow().expire(true).warning()).isEmpty();
         }
         try (Repository repository = Repository.open(user.get(), Play.passphrase(), days.apply(30))) {
-            assertThat(repository.renewObjectLocks(Optional.empty()).renewed()).isPositive();
+            assertThat(repository.objectLocks().renew(Optional.empty()).renewed())
+                    .isPositive();
         }
         try (var rescued =
                 RescuedRepositories.open(user.get(), Play.passphrase(), Play.options(), Optional.empty(), () -> {})) {
@@ -238,7 +239,7 @@ class S3PermissionsTest {
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             versions.replaceGovernanceLock(config, new Versions.Lock(now.plus(Duration.ofDays(14)), false));
 
-            assertThatThrownBy(() -> repository.renewObjectLocks(Optional.empty()))
+            assertThatThrownBy(() -> repository.objectLocks().renew(Optional.empty()))
                     .hasMessageContaining("s3:BypassGovernanceRetention")
                     .isInstanceOfSatisfying(
                             Problem.class, problem -> assertThat(problem.code()).isEqualTo("lock-stays-governance"));
@@ -246,7 +247,8 @@ class S3PermissionsTest {
             assertThat(versions.lockOf(key).orElseThrow().isCompliance()).isTrue();
 
             allow.accept(",\"s3:BypassGovernanceRetention\"");
-            assertThat(repository.renewObjectLocks(Optional.empty()).renewed()).isOne();
+            assertThat(repository.objectLocks().renew(Optional.empty()).renewed())
+                    .isOne();
             assertThat(versions.lockOf(config).orElseThrow().isCompliance()).isTrue();
         }
     }
@@ -289,9 +291,12 @@ class S3PermissionsTest {
 
             assertThat(writer.lockProblem()).isEmpty();
             assertThat(repository.snapshots().all()).isEmpty();
-            assertThat(repository.nestedProblems()).extracting(Problem::code).containsExactly("nested-key-stale");
+            assertThat(repository.nestedRepository().problems())
+                    .extracting(Problem::code)
+                    .containsExactly("nested-key-stale");
             isRefused(() -> nested.forget(List.of(first.id())), "raft/r/volumes/snapshots/*");
-            assertThatThrownBy(() -> repository.nestedKeyMigration().plan())
+            assertThatThrownBy(
+                            () -> repository.nestedRepository().keyMigration().plan())
                     .hasMessageContainingAll("Nothing was changed", "raft/r/volumes/data/*");
         }
         bucket.restic().mustCheckClean();
@@ -326,7 +331,9 @@ class S3PermissionsTest {
                                 locking)
                         .repository();
                 Repository job = Repository.openNested(
-                        asJob.get(), NestedAccess.decode(outer.nestedAccess().encode()), Play.options())) {
+                        asJob.get(),
+                        NestedAccess.decode(outer.nestedRepository().access().encode()),
+                        Play.options())) {
             SnapshotWriter writer = job.write(Optional.empty());
             WrittenSnapshot written = write(writer, 1);
             writer.close();
@@ -335,7 +342,7 @@ class S3PermissionsTest {
             assertThat(job.tree(written.snapshot().tree()).read("f1"))
                     .hasBinaryContent(FileTree.noise(new Random(1), 50_000));
             assertThat(outer.nested().orElseThrow().snapshots().all()).containsOnlyKeys(written.id());
-            assertThat(outer.renewObjectLocks(Optional.empty()).renewed())
+            assertThat(outer.objectLocks().renew(Optional.empty()).renewed())
                     .as("files that were not locked yet")
                     .isZero();
         }
