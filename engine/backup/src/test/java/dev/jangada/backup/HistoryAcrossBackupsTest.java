@@ -37,7 +37,7 @@ final class HistoryAcrossBackupsTest extends OnShore {
         return object;
     }
 
-    private static void configMap(String value) {
+    private void configMap(String value) {
         ObjectNode map = object("v1", "ConfigMap", "roteiro");
         map.withObject("metadata").put("namespace", "default");
         map.putObject("data").put("value", value);

@@ -50,7 +50,7 @@ final class KeptBackupsTest extends OnShore {
         return backups.verify(backup, new VerifyOptions(shore.work(), Clock.systemUTC(), VerifyOptions.Progress.NONE));
     }
 
-    private static void configMap(String name, String value) {
+    private void configMap(String name, String value) {
         ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         map.putObject("metadata").put("name", name).put("namespace", "default");
         map.putObject("data").put("value", value);

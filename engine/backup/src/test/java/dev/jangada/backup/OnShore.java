@@ -11,12 +11,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster for all tests of a class; for each of them a repository, and a connection to the cluster's etcd. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // A static field would be shared by subclasses that run at once.
 abstract class OnShore {
 
-    static ControlPlane cluster;
+    ControlPlane cluster;
 
     @TempDir
     Path directory;
@@ -28,12 +30,12 @@ abstract class OnShore {
 
     @BeforeAll
     @SuppressWarnings("NullAway")
-    static void start() {
+    void start() {
         cluster = ControlPlane.start(options -> options.withoutControllerManager());
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         cluster.close();
     }
 

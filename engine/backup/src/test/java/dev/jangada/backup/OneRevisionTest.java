@@ -178,7 +178,7 @@ final class OneRevisionTest extends OnShore {
         return object;
     }
 
-    private static void define(String kind) {
+    private void define(String kind) {
         String plural = kind.toLowerCase(Locale.ROOT) + "s";
         cluster.api()
                 .post(
