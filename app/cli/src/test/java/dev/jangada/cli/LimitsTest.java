@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.JavaCommand;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.crypto.ScryptCost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,9 +36,12 @@ class LimitsTest {
         Path password = Files.writeString(folder.resolve("password"), "a-long-enough-passphrase");
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
         String repository = folder.resolve("repository").toString();
-        assertThat(CliResult.jangada("repository", "init", "-r", repository, "--password-file", password.toString())
-                        .code())
-                .isZero();
+        Repository.init(
+                        new LocalBackend(Path.of(repository)),
+                        Files.readString(password).toCharArray(),
+                        RepositoryOptions.defaults().withNewKeyCost(ScryptCost.DEFAULT))
+                .repository()
+                .close();
 
         try (ChildJvm child = JavaCommand.of(Main.class)
                 .withOptions("-Xmx48m", "-XX:TieredStopAtLevel=1")
