@@ -263,7 +263,7 @@ public final class KeyMigration {
     }
 
     /**
-     * Deletes the data with the old key, after {@link #move}. {@link Repository#nestedProblems} reports what the store retains.
+     * Deletes the data with the old key, after {@link #move}. {@link NestedRepository#problems} reports what the store retains.
      */
     public void deleteOld() {
         try (var _ = outer.listingTwice()) {
