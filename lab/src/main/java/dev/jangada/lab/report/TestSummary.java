@@ -114,6 +114,11 @@ public final class TestSummary {
                             || placement.of(test).stream().map(Shard::name).anyMatch(names::contains))
                     .toList();
         }
+        if (scope == Scope.SHARD) {
+            // The gate runs the core and a slice at once.
+            List<String> own = tests.stream().map(TestMethod::className).toList();
+            reports.removeIf(report -> own.stream().noneMatch(name -> name.startsWith(report.className())));
+        }
         var summary = new TestSummary(scope, System.getProperty("user.name").equals("root"), tests, reports);
         summary.failures.addAll(mistakes);
         summary.failures.addAll(List.of(arguments).subList(2, arguments.length));
