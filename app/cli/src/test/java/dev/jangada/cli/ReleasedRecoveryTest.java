@@ -31,9 +31,14 @@ class ReleasedRecoveryTest {
 
     @Test
     void aLostQuorumIsResumed(@SharedHosts(masters = 3) HostCluster cluster) throws IOException {
+        cluster.awaitEtcd();
+        long before = cluster.etcd("node1").revision();
         ReleasedFolder folder = interrupted(cluster, "quorum-lost", List.of("node2", "node3"));
         recover(folder, cluster, "quorum-lost", "resume");
         expectRecovered(cluster);
+        assertThat(cluster.etcd("node1").revision())
+                .as("clients that have seen newer revisions must list again")
+                .isGreaterThan(before + 1_000_000_000);
     }
 
     @Test
