@@ -22,7 +22,7 @@ public record SnapshotLosses(Map<Id, Snapshot> vanished, boolean isRecordLost) {
     }
 
     /**
-     * The existing and the vanished snapshots, oldest first. A new snapshot must continue from both: if it began anew, it would lose its
+     * The existing and the vanished snapshots, oldest first. A new snapshot must continue from both: if it began again, it would lose its
      * place when the others are put back.
      */
     public Map<Id, Snapshot> togetherWith(Map<Id, Snapshot> existing) {
