@@ -134,6 +134,16 @@ groups:
           description: >-
             Earlier volume backups are kept. See the reason with "jangada volumes list".
 
+      - alert: JangadaDatabaseNotProtected
+        expr: max by (cluster, volume) (jangada_volume_unprotected) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The database in {{ $labels.volume }} in {{ $labels.cluster }} is not protected'
+          description: >-
+            It changed while it was copied, and has no dump. See what to do with "jangada status".
+
       - alert: JangadaVolumeDataDamaged
         expr: max by (cluster) (jangada_volumes_damaged) > 0
         for: 10m

@@ -42,7 +42,8 @@ rules:
 - apiGroups: ["snapshot.storage.k8s.io"]
   resources: ["volumesnapshots"]
   verbs: ["create", "patch", "delete"]
-{{- if and (kindIs "map" $settings.volumes) (has (lower (toString $settings.volumes.hooks)) (list "true" "yes" "on" "always")) }}
+{{- $on := list "true" "yes" "on" "always" }}
+{{- if and (kindIs "map" $settings.volumes) (or (has (lower (toString $settings.volumes.hooks)) $on) (has (lower (toString $settings.volumes.databaseCommands)) $on)) }}
 - apiGroups: [""]
   resources: ["pods/exec"]
   verbs: ["create"]

@@ -90,7 +90,8 @@ final class FakeWorker implements AutoCloseable {
                                     none,
                                     none,
                                     none,
-                                    List.of()),
+                                    List.of(),
+                                    0),
                             writer.storedBytes()),
                     writer.indexFiles());
         }

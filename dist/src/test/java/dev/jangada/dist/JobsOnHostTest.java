@@ -8,6 +8,7 @@ import dev.jangada.lab.S3Gateway;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -93,6 +95,68 @@ final class JobsOnHostTest {
         user.succeeds("backup", "verify", "latest", "--volumes");
         assertNothingIsLeft(storage);
         lab.deleteNamespace(storage);
+    }
+
+    /** With a bucket, the worker in the Job reads the staged data; with a directory, this machine does. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bucket", "directory"})
+    void postgresIsPausedOrCopiedInBackupMode(String storage, @TempDir Path folder) throws IOException {
+        String namespace = "paused-" + storage;
+        JobsWorkstation user = storage.equals("bucket")
+                ? JobsWorkstation.withBucket(lab, namespace, folder, s3)
+                : JobsWorkstation.withDirectory(lab, namespace, folder);
+        Bank.POSTGRES.create(lab, namespace);
+        Bank.POSTGRES.startTransfers(lab, namespace);
+
+        for (String consistency : List.of("paused", "backup-mode")) {
+            user.useJobs("databaseCommands: true, pause: %b, ".formatted(consistency.equals("paused")), "");
+            String output = user.succeeds("backup", "create", "--output=json");
+            assertThat(output.split("\"consistency\": ?\"" + consistency + "\"", -1))
+                    .hasSize(3);
+            String copy = storage + "-" + consistency;
+            user.succeeds(
+                    "restore",
+                    "--from=backup:latest",
+                    "-n",
+                    namespace,
+                    "--namespace-mapping=" + namespace + "=" + copy,
+                    "--yes");
+            assertThat(Bank.POSTGRES.check(lab, copy)).isPositive();
+            lab.kubectl("delete", "namespace", copy, "--wait=false");
+        }
+
+        Bank.POSTGRES.requireTransfers(lab, namespace);
+        lab.kubectl("delete", "namespace", namespace, namespace + "-clients", "--wait=false");
+    }
+
+    @Test
+    void aPodWhoseJobIsDeletedDuringThePauseRunsAgainAndIsNotCalledConsistent(@TempDir Path folder) throws Exception {
+        JobsWorkstation user = withFiles("frozen", "local-path", 200, folder);
+        lab.exec(
+                "frozen",
+                "files",
+                "setsid sh -c 'while usleep 20000; do date >>/data/log; done' </dev/null >/dev/null 2>&1 &");
+        user.useJobs("pause: true, maxPause: 20s, ", "");
+
+        Process backup = user.start("backup", "create", "--output=json");
+        // Deleting the Job takes longer than the pause, so its processes stand still until the kubelet has killed them.
+        worker.shell("""
+            until grep -rqsx FROZEN --include=freezer.state /sys/fs/cgroup/freezer/k8s.io || grep -rqsx 1 --include=cgroup.freeze /sys/fs/cgroup/k8s.io; do
+              [ $((tries += 1)) -lt 20000 ]; sleep 0.01
+            done
+            pkill -STOP -f '[t]ree.sh stage'""");
+        lab.kubectl("delete", "jobs", "-n", "kube-system", "-l", "jangada.dev/temporary", "--cascade=foreground");
+
+        Supplier<String> size = () -> worker.shell("wc -c " + VolumeLab.LOCAL_PATH + "/*_frozen_data/log");
+        String before = size.get();
+        Wait.until(TIMEOUT, () -> !size.get().equals(before), () -> new LabException("the Pod stays frozen"));
+        backup.waitFor();
+        assertThat(user.output()).doesNotContain("\"paused\"").containsAnyOf("\"live\"", "job-lost");
+        assertThat(lab.cluster()
+                        .api()
+                        .get("/api/v1/namespaces/frozen/pods/files")
+                        .findValuesAsText("restartCount"))
+                .containsExactly("0");
     }
 
     @Test

@@ -63,7 +63,7 @@ final class SetupTest {
             assertProtected(node1, terminal, start);
             assertThat(terminal.screen())
                     .containsPattern("Installer:\\s+kubeadm")
-                    .contains("2 PVCs", "pg_dumpall")
+                    .contains("2 PVCs", "volumes.pause", "volumes.databaseCommands")
                     .doesNotContain(PackageHost.WEBHOOK_URL);
             assertNamespaceComesBack(lab, node1);
             assertAnotherClusterGetsItsOwnUnits(lab, node1);

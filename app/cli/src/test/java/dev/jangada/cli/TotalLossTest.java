@@ -119,7 +119,7 @@ class TotalLossTest {
         System.out.printf(
                 "# from the bucket's versions to the rows: %d s%n",
                 Duration.ofNanos(System.nanoTime() - start).toSeconds());
-        assertThat(report).contains("ok: 2 volumes were restored", "psql -U postgres", "--from backup:@now");
+        assertThat(report).contains("ok: 2 volumes were restored", "jangada volumes load ", "--from backup:@now");
 
         reinstall();
         var second = new Workstation("second", passphrase(sheet));

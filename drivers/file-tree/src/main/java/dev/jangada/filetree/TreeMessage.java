@@ -2,7 +2,7 @@ package dev.jangada.filetree;
 
 import dev.jangada.problem.Message;
 
-/** The messages about copying directory trees. Those about a host begin with the arguments host and path. */
+/** The messages about copying directory trees. Those about a host begin with the arguments host and path; those about a pause only with the host. */
 public enum TreeMessage implements Message {
     /** Also: the tool. */
     TOOL_MISSING,
@@ -52,5 +52,16 @@ public enum TreeMessage implements Message {
     PATTERN_EXCLUDES_ALL,
     PATTERNS_TOO_LONG,
     UNTOUCHED_IN_THE_WAY,
-    OWNER_LOST
+    OWNER_LOST,
+    NOT_STAGED,
+    STAGED_GONE,
+    PAUSE_TOO_LONG,
+    PAUSE_NO_SPACE,
+    PAUSE_NO_GROUPS,
+    PAUSE_NO_GUARD,
+    PAUSE_BUSY,
+    PAUSE_TOOL_MISSING,
+    PAUSE_OTHER_WRITER,
+    PAUSE_ENDED_EARLY,
+    PAUSE_FAILED
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of directories that change, vanish or hang. */
@@ -179,6 +180,18 @@ final class CaptureTest {
         lab.assertRestoresAs(backup, source);
     }
 
+    @ParameterizedTest
+    @CsvSource({"accounts,true", "log,false"})
+    void anSqliteDatabaseIsRecognizedByItsContentAndCountsOnlyIfItChanges(String written, boolean hasChanged) {
+        String source = lab.newDirectory("printf 'SQLite format 3\\0pages' >accounts; echo 1 >log; mkdir uploads-wal");
+        FakeEventfulHost host = eventful().on("read", 1000, 9, () -> lab.sh(source, "echo more >>" + written));
+
+        CapturedTree live = lab.backup(host.at(source), Optional.empty()).result();
+
+        assertThat(live.databaseFiles()).containsExactly(new DatabaseFile(DatabaseKind.SQLITE, "accounts"));
+        assertThat(live.changedDatabase().isPresent()).isEqualTo(hasChanged);
+    }
+
     @Test
     void namesAFileThatKeepsChangingAndReadsItNextTime() {
         String source = lab.newDirectory("echo 1 >db-wal; echo 2 >quiet");
@@ -187,7 +200,7 @@ final class CaptureTest {
         Backup live = lab.backup(host.at(source), Optional.empty());
 
         assertThat(live.result().changed()).isEqualTo(new PathSample(1, List.of("db-wal")));
-        assertThat(live.result().databaseFiles()).containsExactly("db-wal");
+        assertThat(live.result().databaseFiles()).containsExactly(new DatabaseFile(DatabaseKind.SQLITE, "db-wal"));
         assertThat(host.actions).filteredOn("read"::equals).hasSize(3);
         lab.assertRestoresAs(lab.backup(lab.at(source), live.asPrevious()), source);
     }

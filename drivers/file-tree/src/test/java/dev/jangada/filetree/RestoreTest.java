@@ -191,7 +191,8 @@ final class RestoreTest {
                             PathSample.NONE,
                             PathSample.NONE,
                             PathSample.NONE,
-                            List.of());
+                            List.of(),
+                            0);
                 })
                 .restore();
     }

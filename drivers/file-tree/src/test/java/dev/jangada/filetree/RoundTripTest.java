@@ -96,7 +96,8 @@ final class RoundTripTest {
         assertThat(lab.sh(target, "du -k sparse")).matches("[48]\tsparse");
         assertThat(backup.result().files())
                 .isEqualTo(Long.parseLong(lab.sh(source, "find . ! -type d -printf . | wc -c")));
-        assertThat(backup.result().databaseFiles()).containsExactly("PG_VERSION");
+        assertThat(backup.result().databaseFiles())
+                .containsExactly(new DatabaseFile(DatabaseKind.POSTGRESQL, "PG_VERSION"));
         assertThat(List.of(
                         backup.result().changed(),
                         backup.result().skipped(),

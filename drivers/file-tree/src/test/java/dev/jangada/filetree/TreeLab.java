@@ -18,6 +18,7 @@ import dev.jangada.hosts.ssh.SshUser;
 import dev.jangada.lab.NfsHost;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.SshServer;
+import dev.jangada.lab.SystemdHost;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -64,11 +65,12 @@ final class TreeLab implements AutoCloseable {
             """;
 
     final Repository repository;
-    final ConnectedHost host;
+    ConnectedHost host;
     private final Path directory;
     private final SshConnector connector;
     private int directories;
     private final Runnable stopServer;
+    private final String address;
     private final int port;
     private final String volumes;
 
@@ -78,25 +80,54 @@ final class TreeLab implements AutoCloseable {
 
     /** @param isNfs whether the host is an {@link NfsHost}, with the directories in its export */
     TreeLab(Path directory, boolean isNfs) throws IOException {
+        this(directory, key -> {
+            if (isNfs) {
+                NfsHost server = NfsHost.start(key);
+                return new Server(
+                        "127.0.0.1",
+                        server.port(),
+                        Files.readString(server.publicHostKey()),
+                        NfsHost.EXPORT,
+                        server::close);
+            }
+            SshServer server = SshServer.start();
+            server.authorize(key);
+            return new Server(
+                    "127.0.0.1",
+                    server.port(),
+                    Files.readString(server.publicHostKeys().getFirst()),
+                    directory.toString(),
+                    server::close);
+        });
+    }
+
+    /** A lab host with control groups of its own, which the caller closes. */
+    TreeLab(Path directory, SystemdHost host) throws IOException {
+        this(directory, key -> {
+            host.write("/root/.ssh/authorized_keys", Files.readString(key));
+            return new Server(host.address(), 22, host.read("/etc/ssh/ssh_host_ed25519_key.pub"), "/srv", () -> {});
+        });
+    }
+
+    /** @param volumes where it has the directories */
+    private record Server(String address, int port, String hostKey, String volumes, Runnable stop) {}
+
+    private interface Starter {
+        Server start(Path publicKey) throws IOException;
+    }
+
+    private TreeLab(Path directory, Starter starter) throws IOException {
         this.directory = directory;
         Path key = Files.createDirectories(directory.resolve(".ssh")).resolve("id_ed25519");
         SshServer.newKey(key, "ed25519", "");
-        Path hostKey;
-        if (isNfs) {
-            NfsHost server = NfsHost.start(Path.of(key + ".pub"));
-            stopServer = server::close;
-            port = server.port();
-            hostKey = server.publicHostKey();
-            volumes = NfsHost.EXPORT;
-        } else {
-            SshServer server = SshServer.start();
-            server.authorize(Path.of(key + ".pub"));
-            stopServer = server::close;
-            port = server.port();
-            hostKey = server.publicHostKeys().getFirst();
-            volumes = directory.toString();
-        }
-        Files.writeString(key.resolveSibling("known_hosts"), "[127.0.0.1]:" + port + " " + Files.readString(hostKey));
+        Server server = starter.start(Path.of(key + ".pub"));
+        stopServer = server.stop();
+        address = server.address();
+        port = server.port();
+        volumes = server.volumes();
+        Files.writeString(
+                key.resolveSibling("known_hosts"),
+                (port == 22 ? address : "[" + address + "]:" + port) + " " + server.hostKey());
         connector = new SshConnector(
                 new SshUser("root", directory, Map.of()),
                 SshPrompt.nobody(_ -> {}),
@@ -110,10 +141,16 @@ final class TreeLab implements AutoCloseable {
                 .repository();
     }
 
+    /** Replaces a connection that a test has broken. */
+    void reconnect() {
+        host.close();
+        host = connect();
+    }
+
     ConnectedHost connect() {
         return connector.connect(new Host(
                 "node1",
-                "127.0.0.1",
+                address,
                 Optional.of(port),
                 Optional.empty(),
                 Optional.empty(),

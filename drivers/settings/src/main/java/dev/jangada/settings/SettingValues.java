@@ -193,6 +193,8 @@ final class SettingValues {
                 list(VOLUMES_EXCLUDE_STORAGE_CLASSES),
                 list(VOLUMES_EXCLUDE_PATHS),
                 as(VOLUMES_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
+                Optional.of(span(VOLUMES_MAX_PAUSE)).filter(_ -> Boolean.TRUE.equals(value(VOLUMES_PAUSE))),
+                Boolean.TRUE.equals(value(VOLUMES_DATABASE_COMMANDS)),
                 Boolean.TRUE.equals(value(VOLUMES_HOOKS)),
                 !"never".equals(value(VOLUMES_SNAPSHOTS)),
                 as(VOLUMES_BANDWIDTH, ByteRate.class).stream()

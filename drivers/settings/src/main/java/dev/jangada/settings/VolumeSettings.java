@@ -15,6 +15,8 @@ import java.util.OptionalLong;
  * @param excludeClaims globs for {@code NAMESPACE/NAME}
  * @param excludePaths patterns for paths in every volume
  * @param selector for the labels of PVCs
+ * @param maxPause how long a Pod may be paused; empty if it may not be
+ * @param databaseCommands whether built-in commands may run in the Pod of a database
  * @param hooks whether hooks and dumps in annotations may run
  * @param snapshots whether CSI snapshots are used where the driver has them
  * @param bandwidth the limit for all volumes together, in bytes per second
@@ -32,6 +34,8 @@ public record VolumeSettings(
         List<String> excludeStorageClasses,
         List<String> excludePaths,
         LabelSelector selector,
+        Optional<Duration> maxPause,
+        boolean databaseCommands,
         boolean hooks,
         boolean snapshots,
         OptionalLong bandwidth,

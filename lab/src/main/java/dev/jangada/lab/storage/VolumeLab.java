@@ -128,6 +128,13 @@ public final class VolumeLab implements AutoCloseable {
                 () -> new LabException("the CSI driver is not registered:\n" + diagnosis()));
     }
 
+    /** Lets the kubelet of {@code node1} give each new Pod a control group, as it does outside the lab. */
+    public void useGroupsForPods() {
+        var _ = cluster.host("node1")
+                .shell(
+                        "sed -i 's/cgroupsPerQOS: false/cgroupsPerQOS: true/' /var/lib/kubelet/config.yaml; systemctl restart kubelet");
+    }
+
     /** The directories in which the CSI driver keeps its volumes and snapshots, for example {@code snapshots/NAME}. */
     public List<String> csiDirectories() {
         return cluster.host("node1")
@@ -139,6 +146,12 @@ public final class VolumeLab implements AutoCloseable {
     /** Makes {@link Postgres#IMAGE} available on all nodes. */
     public void installPostgres() {
         importImage("postgres-image");
+    }
+
+    /** Makes the images of all {@link Bank banks} available on all nodes. Making them takes minutes, so only tests that are tagged {@code full} use this. */
+    public void installDatabases() {
+        installPostgres();
+        importImage("databases-image");
     }
 
     /** Makes the image in an archive of this machine available on all nodes. */

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The volume data of a plan and of a report, as text. */
 final class DataText {
@@ -75,14 +74,12 @@ final class DataText {
         }
     }
 
-    /** Prints the notes about database dumps, with each command on lines of its own, so that it can be pasted. */
+    /** Prints the notes about database dumps, with each command on a line of its own, so that it can be pasted. */
     static void printDumps(Terminal terminal, List<Reason> notes) {
         notes.stream().filter(note -> note.message().isAboutDump()).forEach(note -> {
             terminal.paragraph(terminal.text(note.message(), note.arguments().getFirst(), "")
                     .strip());
-            // A shell continues after a line that ends with a pipe.
-            Stream.of(note.arguments().getLast().split("(?<= \\|) (?=kubectl )", 2))
-                    .forEach(line -> terminal.line("  " + line));
+            terminal.line("  " + note.arguments().getLast());
         });
     }
 

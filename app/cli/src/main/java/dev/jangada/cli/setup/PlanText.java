@@ -46,14 +46,16 @@ record PlanText(Terminal terminal, SetupPlan plan) {
         terminal.print(table);
 
         summary.gaps().forEach(this::note);
-        missingDumps();
+        unprotectedDatabases();
         summary.notes().forEach(this::note);
     }
 
-    void missingDumps() {
-        for (SetupSummary.MissingDump dump : plan.summary().missingDumps()) {
-            note(LocalizedMessage.of(SetupCommandMessage.NEEDS_DUMP, dump.claim(), dump.product()));
-            dump.annotations().lines().forEach(line -> terminal.line("    " + line));
+    void unprotectedDatabases() {
+        for (LocalizedMessage advice : plan.summary().unprotectedDatabases()) {
+            List<String> lines = advice.in(terminal.locale()).lines().toList();
+            terminal.line("");
+            terminal.paragraph("* " + lines.getFirst());
+            lines.stream().skip(1).forEach(line -> terminal.line("    " + Terminal.printable(line)));
         }
     }
 

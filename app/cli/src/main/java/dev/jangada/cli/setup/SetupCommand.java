@@ -84,6 +84,9 @@ public final class SetupCommand implements Callable<Integer> {
     @Nullable
     private String image;
 
+    @Option(names = "--protect-databases", descriptionKey = "setup.protect-databases")
+    private boolean protectDatabases;
+
     @Option(names = "--new-sheet", descriptionKey = "setup.new-sheet")
     private boolean newSheet;
 
@@ -153,8 +156,8 @@ public final class SetupCommand implements Callable<Integer> {
         support.store(variables);
         boolean isDone = new FirstRun(jangada, runner, tested, request).run();
         // Only a Job can look into the volumes.
-        if (plan.summary().missingDumps().isEmpty()) {
-            new PlanText(terminal, tested).missingDumps();
+        if (plan.summary().unprotectedDatabases().isEmpty()) {
+            new PlanText(terminal, tested).unprotectedDatabases();
         }
         return (isDone && !hasGaps ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
@@ -184,6 +187,7 @@ public final class SetupCommand implements Callable<Integer> {
                 Optional.ofNullable(image),
                 newCluster,
                 newSheet,
+                protectDatabases,
                 timer);
     }
 

@@ -22,7 +22,7 @@ enum SetupCommandMessage implements Message {
     NEW_REPOSITORY,
     EXISTING_REPOSITORY,
     RETENTION,
-    NEEDS_DUMP,
+
     VARIABLES_STORED,
     VARIABLES_DIFFER,
     NO_LINGER,

@@ -8,6 +8,7 @@ import dev.jangada.cli.restore.VolumeRestoreCommand;
 import dev.jangada.cli.volumes.backup.VolumesPlanCommand;
 import dev.jangada.cli.volumes.data.VolumesCatCommand;
 import dev.jangada.cli.volumes.data.VolumesListCommand;
+import dev.jangada.cli.volumes.data.VolumesLoadCommand;
 import dev.jangada.cli.volumes.data.VolumesLsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,6 +27,7 @@ public final class VolumesCommand extends CommandGroup {
                 .put("ls", () -> new VolumesLsCommand(jangada))
                 .put("cat", () -> new VolumesCatCommand(jangada))
                 .put("restore", () -> new VolumeRestoreCommand(jangada))
+                .put("load", () -> new VolumesLoadCommand(jangada))
                 .put("rebind", () -> new RebindCommand(jangada))
                 .line();
     }

@@ -188,6 +188,8 @@ tests:
         values: 1x36
       - series: jangada_volume_failed{cluster="gap",volume="shop/uploads"}
         values: 1x36
+      - series: jangada_volume_unprotected{cluster="gap",volume="shop/db"}
+        values: 1x36
       - series: jangada_volumes_damaged{cluster="gap"}
         values: 1x36
     promql_expr_test:
@@ -197,6 +199,7 @@ tests:
           - {labels: '{alertname="JangadaVolumeBackupTooOld",cluster="old"}', value: 1}
           - {labels: '{alertname="JangadaVolumeBackupFailed",cluster="old"}', value: 1}
           - {labels: '{alertname="JangadaVolumeBackupFailed",cluster="gap",volume="shop/uploads"}', value: 1}
+          - {labels: '{alertname="JangadaDatabaseNotProtected",cluster="gap",volume="shop/db"}', value: 1}
           - {labels: '{alertname="JangadaVolumeDataDamaged",cluster="gap"}', value: 1}
 
   # A fleet has only its own metrics, and a short failure to read a status is no alert.

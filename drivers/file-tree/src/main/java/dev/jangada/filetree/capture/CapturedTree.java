@@ -1,8 +1,11 @@
 package dev.jangada.filetree.capture;
 
+import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.PathSample;
+import dev.jangada.filetree.Transfer;
 import dev.jangada.repository.format.Node;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of a capture. Its data is durable only after the snapshot writer has finished.
@@ -17,7 +20,8 @@ import java.util.List;
  * @param mounts other file systems in the directory that are not excluded; their content is missing from the tree
  * @param unreadable files and directories whose content is missing from the tree because it could not be read
  * @param tooLong those of them whose path exceeds {@code PATH_MAX}
- * @param databaseFiles up to 20 paths that indicate a database: {@code PG_VERSION}, {@code ibdata1}, {@code WiredTiger}, {@code *-wal}
+ * @param databaseFiles the first few entries that indicate a database
+ * @param youngBytes the size of the files that have not {@linkplain Transfer#settleTime settled}; an empty one counts as one byte
  */
 public record CapturedTree(
         Node node,
@@ -30,4 +34,35 @@ public record CapturedTree(
         PathSample mounts,
         PathSample unreadable,
         PathSample tooLong,
-        List<String> databaseFiles) {}
+        List<DatabaseFile> databaseFiles,
+        long youngBytes) {
+
+    static final int MAX_DATABASE_FILES = 20;
+
+    /** A database whose files changed while they were read. If the examples cannot rule that out, it counts as changed. */
+    public Optional<DatabaseFile> changedDatabase() {
+        boolean isUnknown = changed.count() > changed.examples().size()
+                || (!changed.isEmpty() && databaseFiles.size() == MAX_DATABASE_FILES);
+        return databaseFiles.stream()
+                .filter(file ->
+                        isUnknown || changed.examples().stream().anyMatch(path -> path.startsWith(file.prefix())))
+                .findFirst();
+    }
+
+    /** This result with the tree of an amendment, which knows nothing about the entries that it has not read. */
+    public CapturedTree withTreeOf(CapturedTree amended) {
+        return new CapturedTree(
+                amended.node,
+                amended.fingerprint,
+                amended.files,
+                amended.bytes,
+                transferredBytes + amended.transferredBytes,
+                changed,
+                skipped,
+                mounts,
+                unreadable.isEmpty() ? amended.unreadable : unreadable,
+                tooLong,
+                databaseFiles,
+                youngBytes);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.jangada.filetree.capture;
 
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.remote.RemoteCommand;
@@ -11,18 +12,28 @@ import dev.jangada.repository.chunk.Chunking;
 import dev.jangada.repository.chunk.Chunks;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Node;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntConsumer;
 
 /** Cuts the content of files into blobs and saves them. */
 final class ContentWriter {
+
+    private static final byte[] SQLITE_HEADER = (DatabaseKind.SQLITE_HEADER + "\0").getBytes(StandardCharsets.US_ASCII);
+
+    /** The saved blobs that begin like an SQLite database. */
+    private final Set<Id> sqliteHeaders = new HashSet<>();
 
     private final SnapshotWriter writer;
     private final ByteProgress progress;
@@ -51,7 +62,7 @@ final class ContentWriter {
         var ids = new ArrayList<Id>();
         Chunks chunks = writer.chunks(in, Chunking.CONTENT);
         for (byte[] chunk = chunks.next(); chunk.length > 0; chunk = chunks.next()) {
-            ids.add(writer.saveData(chunk));
+            ids.add(save(chunk));
             lengths.accept(chunk.length);
             progress.advance(chunk.length);
         }
@@ -106,7 +117,21 @@ final class ContentWriter {
         if (in.readNBytes(piece, 0, length) < length) {
             throw new EOFException();
         }
-        return length == Pieces.BYTES && Pieces.isZero(piece, 0, length) ? zeros() : writer.saveData(piece);
+        return length == Pieces.BYTES && Pieces.isZero(piece, 0, length) ? zeros() : save(piece);
+    }
+
+    private Id save(byte[] data) {
+        Id id = writer.saveData(data);
+        if (Arrays.mismatch(data, SQLITE_HEADER) == SQLITE_HEADER.length) {
+            sqliteHeaders.add(id);
+        }
+        return id;
+    }
+
+    /** Whether a file is an SQLite database. Known only for those that this writer has read, which includes all that have changed lately. */
+    boolean isSqlite(Node file) {
+        return !file.content().isEmpty()
+                && sqliteHeaders.contains(file.content().getFirst());
     }
 
     private Id zeros() {

@@ -46,6 +46,7 @@ final class DirectoryCapture implements AutoCloseable {
     private final SnapshotWriter writer;
     private final Transfer transfer;
     private final ByteProgress progress;
+    private final ContentWriter content;
     private final List<Runnable> cleanup = new ArrayList<>();
 
     DirectoryCapture(RemoteDirectory remote, SnapshotWriter writer, Transfer transfer) {
@@ -53,6 +54,7 @@ final class DirectoryCapture implements AutoCloseable {
         this.writer = writer;
         this.transfer = transfer;
         this.progress = new ByteProgress(transfer.progress());
+        this.content = new ContentWriter(writer, progress);
     }
 
     CapturedTree run(String name, Optional<PreviousCapture> previous) {
@@ -66,7 +68,7 @@ final class DirectoryCapture implements AutoCloseable {
                 () -> reusable.flatMap(Node::subtree).filter(writer::hasTree).isPresent())) {
             listing = list();
             if (last.listing().equals(listing.fingerprint())) {
-                var listed = new Totals(remote.mountsBelow());
+                var listed = totals(settledBefore());
                 Entries entries = listing.unsorted();
                 last.size().ifPresentOrElse(listed::add, () -> entries.forEach(listed::add));
                 if (listed.areAllFilesOlderThan(last.settledBefore()) && isIntact.await()) {
@@ -110,9 +112,25 @@ final class DirectoryCapture implements AutoCloseable {
         }
     }
 
+    /** Reads some paths of a finished capture once more, and adds files to it. */
+    CapturedTree reread(String name, PreviousCapture first, Amendment.Reread amendment) {
+        EntrySpool all = spool();
+        CapturePlan plan = plan(list(), new StoredEntries(first.tree(), _ -> true), Instant.MAX, all);
+        EntrySpool planned = spool();
+        amendment.merge(all.open(), new StoredEntries(first.tree(), _ -> true), writer, planned::add);
+        EntrySpool sorted = spool();
+        try (var entries = new SortedEntries(planned.open(), transfer.scratch())) {
+            entries.forEach(sorted::add);
+        }
+        awaitClockTick(plan);
+        Totals totals = totals(first.settledBefore());
+        Node root = save(name, fetch(sorted), list(), totals);
+        return totals.result(root, "", remote.script().transferredBytes(), PathSample.NONE);
+    }
+
     private EntrySpool fetch(EntrySpool planned) {
         EntrySpool fetched = spool();
-        new Fetcher(remote, writer, progress, transfer.scratch()).fetch(planned, fetched::add);
+        new Fetcher(remote, content, progress, transfer.scratch()).fetch(planned, fetched::add);
         if (!remote.maySquashRoot() || !fetched.open().anyMatch(entry -> entry.state() == Entry.State.MISSING)) {
             return fetched;
         }
@@ -140,7 +158,7 @@ final class DirectoryCapture implements AutoCloseable {
         try (EntrySpool late = spool()) {
             byReader.forEach((reader, entries) -> {
                 try (entries) {
-                    new Fetcher(remote.as(reader), writer, progress, transfer.scratch()).fetch(entries, late::add);
+                    new Fetcher(remote.as(reader), content, progress, transfer.scratch()).fetch(entries, late::add);
                 } catch (Problem problem) {
                     // The owner cannot even enter the directory, so these entries stay missing.
                     if (problem.message() != TreeMessage.NOT_PERMITTED) {
@@ -169,7 +187,11 @@ final class DirectoryCapture implements AutoCloseable {
     }
 
     private CapturedTree result(String name, EntrySpool entries, Listing last, PathSample changed) {
-        var totals = new Totals(remote.mountsBelow());
+        var totals = totals(settledBefore());
+        return result(totals, save(name, entries, last, totals), last, changed);
+    }
+
+    private Node save(String name, EntrySpool entries, Listing last, Totals totals) {
         var builder = new TreeBuilder(writer);
         var hasMissing = new AtomicBoolean();
         entries.open().forEach(entry -> {
@@ -195,13 +217,19 @@ final class DirectoryCapture implements AutoCloseable {
                                 _ -> {});
             }
         }
-        return result(totals, builder.finish(name), last, changed);
+        return builder.finish(name);
     }
 
     private CapturedTree result(Totals totals, Node root, Listing last, PathSample changed) {
-        Instant settledBefore = remote.checkedAt().minus(transfer.settleTime());
-        return totals.result(
-                root, last.fingerprint(), settledBefore, remote.script().transferredBytes(), changed);
+        return totals.result(root, last.fingerprint(), remote.script().transferredBytes(), changed);
+    }
+
+    private Instant settledBefore() {
+        return remote.checkedAt().minus(transfer.settleTime());
+    }
+
+    private Totals totals(Instant settledBefore) {
+        return new Totals(remote.mountsBelow(), settledBefore, content::isSqlite);
     }
 
     /** Damage to the previous backup must not prevent a new one: from there on, everything is read again. */

@@ -10,7 +10,6 @@ import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.RemoteFile;
 import dev.jangada.filetree.tar.TarReader;
 import dev.jangada.repository.format.NodeType;
-import dev.jangada.repository.write.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -37,9 +36,9 @@ final class Fetcher {
     private boolean skipsHoles = true;
     private long bytes;
 
-    Fetcher(RemoteDirectory remote, SnapshotWriter writer, ByteProgress progress, Path scratch) {
+    Fetcher(RemoteDirectory remote, ContentWriter content, ByteProgress progress, Path scratch) {
         this.remote = remote;
-        this.content = new ContentWriter(writer, progress);
+        this.content = content;
         this.progress = progress;
         this.scratch = scratch;
     }

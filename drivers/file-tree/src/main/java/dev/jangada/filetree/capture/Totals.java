@@ -1,18 +1,24 @@
 package dev.jangada.filetree.capture;
 
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.repository.format.Node;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Adds up the entries of a tree for its result. */
 final class Totals {
 
-    private static final Set<String> DATABASE_FILES = Set.of("PG_VERSION", "ibdata1", "WiredTiger");
+    private final Instant settledBefore;
+    private final Predicate<Node> isSqlite;
+    private final List<DatabaseFile> databaseFiles = new ArrayList<>();
 
     private Instant newestChange = Instant.MIN;
     private long files;
@@ -21,9 +27,12 @@ final class Totals {
     private PathSample mounts = PathSample.NONE;
     private PathSample unreadable = PathSample.NONE;
     private PathSample tooLong = PathSample.NONE;
-    private PathSample databaseFiles = PathSample.NONE;
+    private long youngBytes;
 
-    Totals(List<TreePath> mountsBelow) {
+    /** @param isSqlite whether the content of a file is known to be an SQLite database */
+    Totals(List<TreePath> mountsBelow, Instant settledBefore, Predicate<Node> isSqlite) {
+        this.settledBefore = settledBefore;
+        this.isSqlite = isSqlite;
         mountsBelow.forEach(mount -> mounts = mounts.plus(mount));
     }
 
@@ -35,17 +44,28 @@ final class Totals {
             mounts = mounts.plus(entry.path());
         } else if (entry.state() == Entry.State.UNREADABLE) {
             addUnreadable(entry);
-        } else if (entry.state() != Entry.State.MISSING
-                && entry.state() != Entry.State.EXCLUDED
-                && !entry.isDirectory()) {
-            files++;
-            Instant changed = entry.node().attributes().changed();
-            newestChange = entry.isFile() && changed.isAfter(newestChange) ? changed : newestChange;
-            bytes += entry.node().size();
-            if (DATABASE_FILES.contains(entry.node().name())
-                    || entry.node().name().endsWith("-wal")) {
-                databaseFiles = databaseFiles.plus(entry.path());
+        } else if (entry.state() != Entry.State.MISSING && entry.state() != Entry.State.EXCLUDED) {
+            if (!entry.isDirectory()) {
+                addFile(entry);
             }
+            if (databaseFiles.size() < CapturedTree.MAX_DATABASE_FILES) {
+                DatabaseKind.ofName(entry.node().name(), entry.isDirectory())
+                        .or(() -> Optional.of(DatabaseKind.SQLITE).filter(_ -> isSqlite.test(entry.node())))
+                        .ifPresent(kind -> databaseFiles.add(
+                                new DatabaseFile(kind, entry.path().toString())));
+            }
+        }
+    }
+
+    private void addFile(Entry entry) {
+        files++;
+        bytes += entry.node().size();
+        if (entry.isFile()) {
+            Instant changed = entry.node().attributes().changed();
+            newestChange = changed.isAfter(newestChange) ? changed : newestChange;
+            youngBytes += changed.isBefore(settledBefore)
+                    ? 0
+                    : Math.max(1, entry.node().size());
         }
     }
 
@@ -71,15 +91,12 @@ final class Totals {
      *
      * @param listing its hash; dropped unless the tree has exactly its entries
      */
-    CapturedTree result(Node node, String listing, Instant settledBefore, long transferredBytes, PathSample changed) {
-        boolean isExact = changed.isEmpty() && unreadable.isEmpty();
-        Optional<Fingerprint.Size> size = isExact
-                        && skipped.isEmpty()
-                        && mounts.isEmpty()
-                        && databaseFiles.isEmpty()
-                        && areAllFilesOlderThan(settledBefore)
-                ? Optional.of(new Fingerprint.Size(files, bytes))
-                : Optional.empty();
+    CapturedTree result(Node node, String listing, long transferredBytes, PathSample changed) {
+        boolean isExact = !listing.isEmpty() && changed.isEmpty() && unreadable.isEmpty();
+        Optional<Fingerprint.Size> size =
+                isExact && skipped.isEmpty() && mounts.isEmpty() && databaseFiles.isEmpty() && youngBytes == 0
+                        ? Optional.of(new Fingerprint.Size(files, bytes))
+                        : Optional.empty();
         return new CapturedTree(
                 node,
                 new Fingerprint(isExact ? listing : "", settledBefore, size).text(),
@@ -91,6 +108,9 @@ final class Totals {
                 mounts,
                 unreadable,
                 tooLong,
-                databaseFiles.examples().stream().sorted().toList());
+                databaseFiles.stream()
+                        .sorted(Comparator.comparing(DatabaseFile::path))
+                        .toList(),
+                youngBytes);
     }
 }

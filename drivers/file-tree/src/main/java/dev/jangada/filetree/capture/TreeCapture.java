@@ -6,6 +6,7 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.RemoteFile;
+import dev.jangada.filetree.remote.Staged;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -35,6 +36,25 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
         try (var capture = new DirectoryCapture(RemoteDirectory.open(source, transfer), writer, transfer)) {
             return capture.run(name, previous);
         }
+    }
+
+    /**
+     * Stores an amended version of a capture.
+     *
+     * @param first a capture of the same directory, whose writer has been flushed
+     * @throws Problem as {@link #directory}, or if an entry that has changed is not among the staged ones
+     */
+    public CapturedTree amend(HostDirectory source, String name, PreviousCapture first, Amendment amendment) {
+        RemoteDirectory remote = RemoteDirectory.open(source, transfer);
+        return switch (amendment) {
+            case Amendment.Paused(Staged staged) ->
+                new StagedCapture(remote, writer, transfer).run(name, first, staged);
+            case Amendment.Reread reread -> {
+                try (var capture = new DirectoryCapture(remote, writer, transfer)) {
+                    yield capture.reread(name, first, reread);
+                }
+            }
+        };
     }
 
     /**
@@ -84,6 +104,7 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
                 PathSample.NONE,
                 PathSample.NONE,
                 PathSample.NONE,
-                List.of());
+                List.of(),
+                0);
     }
 }

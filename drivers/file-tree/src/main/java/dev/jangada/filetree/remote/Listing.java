@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,26 +63,42 @@ public final class Listing implements AutoCloseable {
      */
     static Listing take(
             RemoteScript script, Path scratch, ExcludedPaths excluded, List<TreePath> mounts, boolean asksOwners) {
-        var listing = new Listing(script, scratch, excluded, mounts);
-        try {
+        return new Listing(script, scratch, excluded, mounts).filled(listing -> {
             listing.addPart(script, "list", Command.Input.NONE);
             if (asksOwners) {
                 listing.addUnreadableDirectories();
             }
-            mounts.forEach(mount -> listing.digest.update(mount.bytes()));
-            listing.fingerprint = Id.fromBytes(listing.digest.digest(), 0).toString();
-            return listing;
+        });
+    }
+
+    /** Reads the listing that was taken during a pause. */
+    static Listing of(Staged staged, RemoteScript script, Path scratch, List<TreePath> mounts) {
+        return new Listing(script, scratch, ExcludedPaths.NONE, mounts)
+                .filled(listing ->
+                        listing.addPart(script.start(Command.Input.NONE, "staged", staged.listingArguments())));
+    }
+
+    private Listing filled(Consumer<Listing> adding) {
+        try {
+            adding.accept(this);
+            mounts.forEach(mount -> digest.update(mount.bytes()));
+            fingerprint = Id.fromBytes(digest.digest(), 0).toString();
+            return this;
         } catch (RuntimeException e) {
-            listing.close();
+            close();
             throw e;
         }
     }
 
-    /** Only checks the beginning and the end, because the hash alone is needed if nothing has changed. */
     private void addPart(RemoteScript user, String action, Command.Input names) {
+        addPart(user.start(names, action, ListingParser.FORMAT, excluded.findExpression()));
+    }
+
+    /** Only checks the beginning and the end, because the hash alone is needed if nothing has changed. */
+    private void addPart(RemoteCommand find) {
         boolean isFirst = parts.isEmpty();
         var output = new Spool(scratch);
-        try (RemoteCommand find = user.start(names, action, ListingParser.FORMAT, excluded.findExpression())) {
+        try (find) {
             parts.add(output);
             find.transferTo(new DigestOutputStream(output, digest));
             CommandResult result = find.finish();

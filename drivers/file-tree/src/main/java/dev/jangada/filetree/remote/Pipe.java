@@ -1,8 +1,12 @@
 package dev.jangada.filetree.remote;
 
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes blocks of bytes from one thread to another. Waiting has a time limit, and ends with an interrupt. */
 final class Pipe {
+
+    /** Only stalls end a transfer, however long it takes. */
+    static final Duration NO_LIMIT = Duration.ofDays(30);
 
     private static final int MAX_QUEUED_BYTES = 2 << 20;
 
@@ -41,6 +48,27 @@ final class Pipe {
         queued -= block.length;
         notifyAll();
         return ByteBuffer.wrap(block);
+    }
+
+    /** A stream that adds blocks, and waits for room without a limit. */
+    OutputStream sink() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                try {
+                    if (!put(Arrays.copyOfRange(bytes, offset, offset + length), NO_LIMIT)) {
+                        throw new EOFException("the reader has ended");
+                    }
+                } catch (TimeoutException e) {
+                    throw new IOException(e);
+                }
+            }
+        };
     }
 
     synchronized void end() {

@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** A running action of {@code tree.sh}, with streams that keep the bandwidth limit and fail if the host stalls. Closing ends it. */
 public final class RemoteCommand implements AutoCloseable {
 
-    /** Only stalls end a transfer, however long it takes. */
-    private static final Duration NO_LIMIT = Duration.ofDays(30);
-
     private static final int MAX_KEPT_BYTES = 4 << 20;
 
     private final RemoteScript script;
@@ -49,10 +46,10 @@ public final class RemoteCommand implements AutoCloseable {
     RemoteCommand(RemoteScript script, List<String> words, Optional<Command.Input> input, Duration stallTimeout) {
         this.script = script;
         this.stallTimeout = stallTimeout;
-        var command = new Command(words, input.orElse(this::pipedInput), NO_LIMIT);
+        var command = new Command(words, input.orElse(this::pipedInput), Pipe.NO_LIMIT);
         this.running = Background.start(() -> {
             try {
-                return script.host().run(command, into(block -> fromHost.put(block, NO_LIMIT)));
+                return script.host().run(command, fromHost.sink());
             } finally {
                 toHost.end();
                 fromHost.end();
@@ -65,7 +62,7 @@ public final class RemoteCommand implements AutoCloseable {
             @Override
             protected @Nullable ByteBuffer nextBlock() {
                 try {
-                    return toHost.take(NO_LIMIT);
+                    return toHost.take(Pipe.NO_LIMIT);
                 } catch (TimeoutException e) {
                     throw stalled();
                 }
@@ -103,17 +100,6 @@ public final class RemoteCommand implements AutoCloseable {
 
     /** Returns standard input, which is not buffered. Writing throws an {@link IOException} if the command has ended. */
     OutputStream input() {
-        return into(block -> {
-            script.transferred(block.length);
-            return toHost.put(block, stallTimeout);
-        });
-    }
-
-    private interface Sink {
-        boolean put(byte[] block) throws TimeoutException;
-    }
-
-    private OutputStream into(Sink sink) {
         return new OutputStream() {
             @Override
             public void write(int value) throws IOException {
@@ -123,7 +109,8 @@ public final class RemoteCommand implements AutoCloseable {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 try {
-                    if (!sink.put(Arrays.copyOfRange(bytes, offset, offset + length))) {
+                    script.transferred(length);
+                    if (!toHost.put(Arrays.copyOfRange(bytes, offset, offset + length), stallTimeout)) {
                         throw new EOFException("the command has ended");
                     }
                 } catch (TimeoutException e) {

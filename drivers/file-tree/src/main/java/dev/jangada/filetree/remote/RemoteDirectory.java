@@ -5,6 +5,7 @@ import dev.jangada.filetree.HostDirectory;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.TreeMessage;
 import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.SortedEntries;
 import dev.jangada.filetree.entry.Spool;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.hosts.Command;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -36,6 +38,9 @@ public final class RemoteDirectory {
     /** File systems whose servers can treat root as nobody, as {@code stat} names them. */
     private static final Set<String> SQUASHING = Set.of("nfs", "ceph", "fuse", "fuseblk", "gpfs", "lustre");
 
+    /** File systems whose times come from the clock of the host. */
+    private static final Set<String> LOCAL = Set.of("ext2/ext3", "xfs", "btrfs", "zfs", "f2fs", "tmpfs", "overlayfs");
+
     /** Who root becomes on most servers. */
     private static final int NOBODY = 65_534;
 
@@ -52,6 +57,7 @@ public final class RemoteDirectory {
     private record Inspection(
             Instant time,
             User owner,
+            boolean isLocal,
             boolean maySquashRoot,
             boolean hasNoSymFollow,
             List<TreePath> mounts,
@@ -90,6 +96,7 @@ public final class RemoteDirectory {
         var inspection = new Inspection(
                 Instant.ofEpochSecond(Long.parseLong(found.group("seconds")), Long.parseLong(found.group("nanos"))),
                 new User((int) Long.parseLong(found.group("uid")), (int) Long.parseLong(found.group("gid")), List.of()),
+                LOCAL.contains(found.group("type")) && !maySquashRoot,
                 maySquashRoot,
                 found.group("safe").equals("yes"),
                 mounts.stream()
@@ -204,6 +211,70 @@ public final class RemoteDirectory {
     /** Lists everything in the directory, but nothing below excluded paths and mount points. */
     public Listing list() {
         return Listing.take(script, scratch, excluded, mountsBelow(), maySquashRoot());
+    }
+
+    /** Whether its change times can be compared with the clock of the host. */
+    public boolean isLocal() {
+        return inspection.isLocal;
+    }
+
+    /**
+     * Reads the listing of a pause. If the directory {@link #isLocal}, it has only the root, the entries that have changed, and those in the
+     * directories among them, because printing all would double the pause.
+     */
+    public Listing list(Staged staged) {
+        return Listing.of(staged, script, scratch, mountsBelow());
+    }
+
+    /** Starts the archive of a pause. */
+    public RemoteCommand read(Staged staged) {
+        return script.start(Command.Input.NONE, "staged", staged.archiveArguments());
+    }
+
+    /** Whether a file has changed since a time on the host. */
+    public boolean hasChangedSince(Instant time) {
+        CommandResult result = script.run(Command.Input.NONE, "changed", excluded.findExpression(), seconds(time));
+        return !result.text().equals("end");
+    }
+
+    /** The seven arguments with which {@code pause.sh} stages the entries that have changed since a time on the host. */
+    List<String> stagingArguments(Instant since) {
+        RemoteScript reader =
+                maySquashRoot() ? readerOfNewestFile().map(script::as).orElse(script) : script;
+        return Stream.concat(
+                        reader.target().stream(),
+                        Stream.of(
+                                ListingParser.FORMAT,
+                                excluded.findExpression(),
+                                seconds(since),
+                                isLocal() ? "young" : "all"))
+                .toList();
+    }
+
+    /** The application that writes the files can usually read all of them, while a squashed root cannot. */
+    private Optional<User> readerOfNewestFile() {
+        var readers = new Readers();
+        Optional<User> reader = Optional.empty();
+        Instant newest = Instant.MIN;
+        try (Listing listing = list();
+                SortedEntries entries = listing.sorted()) {
+            for (Entry entry = entries.next(); entry != null; entry = entries.next()) {
+                readers.visit(entry);
+                if (entry.isFile() && entry.node().attributes().changed().isAfter(newest)) {
+                    newest = entry.node().attributes().changed();
+                    reader = Optional.of(readers.of(entry));
+                }
+            }
+        }
+        return reader;
+    }
+
+    /** As {@code find -newerct} takes a time. It does not count that time itself. */
+    private static String seconds(Instant since) {
+        return "@%d.%09d"
+                .formatted(
+                        since.minusNanos(1).getEpochSecond(),
+                        since.minusNanos(1).getNano());
     }
 
     /**

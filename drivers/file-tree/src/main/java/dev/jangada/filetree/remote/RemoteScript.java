@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Runs {@code tree.sh} for one directory or device, and translates its failures. */
 public final class RemoteScript {
 
-    private static final String SCRIPT_TEXT = HostScript.text(RemoteScript.class, "tree.sh");
+    static final String SCRIPT_TEXT = HostScript.text(RemoteScript.class, "tree.sh");
 
     /** The error of the script's {@code cd}. */
     private static final Pattern CANNOT_ENTER = Pattern.compile("^/(tmp|volume): .*cd: ", Pattern.MULTILINE);
@@ -103,9 +103,15 @@ public final class RemoteScript {
         // With private propagation, the namespace would keep the volumes of all other Pods busy after they are
         // unmounted.
         var words = new ArrayList<>(List.of("env", "LC_ALL=C", "unshare", "--mount", "--propagation", "slave"));
-        words.addAll(List.of("sh", "-c", SCRIPT_TEXT, "tree.sh", action, path, identity, user.toString()));
+        words.addAll(List.of("sh", "-c", SCRIPT_TEXT, "tree.sh", action));
+        words.addAll(target());
         words.addAll(List.of(arguments));
         return words;
+    }
+
+    /** The arguments that follow the action. */
+    List<String> target() {
+        return List.of(path, identity, user.toString());
     }
 
     void throwIfRefused(CommandResult result) {
@@ -118,6 +124,7 @@ public final class RemoteScript {
             case 93 -> throw problem(ExitCode.FAILED, TreeMessage.REPLACED);
             case 94 -> throw problem(ExitCode.FAILED, TreeMessage.CANNOT_MOUNT, error);
 
+            case 95 -> throw problem(ExitCode.FAILED, TreeMessage.STAGED_GONE);
             case 96 -> throw problem(ExitCode.FAILED, TreeMessage.NOT_A_DEVICE);
             case 97 -> throw problem(ExitCode.REFUSED, TreeMessage.DEVICE_MOUNTED, error);
             default -> {

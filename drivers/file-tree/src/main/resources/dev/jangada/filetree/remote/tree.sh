@@ -9,6 +9,7 @@ PATH=$PATH:/usr/sbin:/sbin SHELL=/bin/sh
 export PATH SHELL
 unset TAR_OPTIONS POSIXLY_CORRECT
 root=/ volume=/tmp
+export depth=
 
 fail() {
   echo "${2-}" >&2
@@ -93,10 +94,17 @@ done'
 
 # Lists the directories in the arguments. The types E, N and X are an excluded path, an unreadable directory, and a lost+found with
 # content. The empty output keeps find from reordering the tests.
-walk='exec find "$@" -xdev -ignore_readdir_race -regextype posix-extended -regex "$excluded" -prune -printf "E $name" -o \
+walk='exec find "$@" $depth -xdev -ignore_readdir_race -regextype posix-extended -regex "$excluded" -prune -printf "E $name" -o \
   -type d -path ./lost+found -prune \( -readable -printf "" ! -empty -printf "X $fields $name" -o -true \) -o \
   -type d ! \( -readable -executable \) -prune -printf "N $fields $name" -o -printf "%y $fields $name"'
 
+# Lists the entries that have changed since a time. The arguments are further tests and the action.
+young='exec find . -xdev -ignore_readdir_race -regextype posix-extended \( -regex "$excluded" -o -type d -path ./lost+found \) -prune -o \
+  -newerct "$since" "$@"'
+# A hash of the state of the entries whose names are in descriptor 6.
+state_of_named() {
+  inside xargs -0 -r stat --printf '%i %s %.9Z\n' -- </proc/self/fd/6 2>&1 | sha256sum
+}
 # Each 4 KiB that find writes would be an SSH packet of its own.
 in_large_blocks() {
   dd bs=64k iflag=fullblock status=none
@@ -140,6 +148,41 @@ case $action in
     attach_for_reading
     inside find . -xdev -regextype posix-extended \( -regex "$1" -o -type d -path ./lost+found \) -prune -o \
       ! \( -type d -readable -executable \) -printf '%y ' -quit && printf end
+    ;;
+  changed)
+    attach_for_reading
+    export excluded="$1" since="$2"
+    inside sh -c "$young" sh -type f -printf changed -quit && printf end
+    ;;
+  stage)
+    # For pause.sh. Appends a listing to descriptor 4, and an archive of the young entries to 5. An application waits, so it is not nice.
+    attach ,ro
+    confine
+    export fields="$1" excluded="$2" since="$3" name='%p\0%l\0'
+    inside sh -c "$young" sh \( -type f -o -type d -o -type l -o -type p \) -print0 >/proc/self/fd/6
+    found=$?
+    before=$(state_of_named)
+    {
+      if [ "$4" = all ]; then
+        inside sh -c "$walk" sh .
+      else
+        inside env depth='-maxdepth 0' sh -c "$walk" sh . && inside env depth='-maxdepth 1' xargs -0 -r sh -c "$walk" sh </proc/self/fd/6
+      fi
+      printf 'end %s\0\0' $?
+    } >&4 2>/dev/null &
+    errors=$(archive --no-recursion --null --no-unquote --files-from=- </proc/self/fd/6 2>&1 >&5)
+    wait
+    [ -z "$errors" ] || fail 98 "$errors"
+    # In a rehearsal, directories vanish while they are searched. During a pause, an error could hide a change.
+    [ "$before" = "$(state_of_named)" ] || exit 99
+    [ $found = 0 ] || exit 97
+    ;;
+  staged)
+    be_nice
+    [ -e "$1" ] || fail 95
+    exec <"$1"
+    case $(readlink /proc/self/fd/0) in *"$2"*) ;; *) fail 95 ;; esac
+    dd bs=1M skip="$3" count="$4" iflag=skip_bytes,count_bytes status=none
     ;;
   access)
     attach_for_writing

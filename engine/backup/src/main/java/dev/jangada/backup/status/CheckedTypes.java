@@ -71,7 +71,10 @@ record CheckedTypes(StatusRequest order, ClusterStatus status) {
         if (type == FindingType.LAST_MADE_MISSING) {
             return !status.has(FindingType.RUNS_UNKNOWN);
         }
-        if (type == FindingType.VOLUME_GAPS || type == FindingType.VOLUMES_TOO_OLD) {
+        if (type == FindingType.VOLUME_GAPS
+                || type == FindingType.DATABASES_NOT_PAUSED
+                || type == FindingType.DATABASES_UNPROTECTED
+                || type == FindingType.VOLUMES_TOO_OLD) {
             return !status.has(FindingType.VOLUMES_FAILED);
         }
         return !type.layer().equals(Optional.of(Layer.CONTINUOUS_BACKUP)) || !status.has(FindingType.RECORDER_UNKNOWN);

@@ -174,6 +174,8 @@ public enum FindingType {
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "volumes").of(Layer.VOLUMES)),
     VOLUMES_FAILED(degraded(BACKUPS).notifies(Topic.VOLUMES, "failure").of(Layer.VOLUMES)),
     VOLUME_GAPS(degraded(BACKUPS).notifies(Topic.VOLUMES, "gaps").of(Layer.VOLUMES)),
+    DATABASES_NOT_PAUSED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
+    DATABASES_UNPROTECTED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
     NO_VOLUME_BACKUP(note(BACKUPS)),
     /** How to end the failures that no scheduled run will resolve. */

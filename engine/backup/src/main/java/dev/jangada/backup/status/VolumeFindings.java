@@ -32,6 +32,9 @@ final class VolumeFindings {
                     volumes.gaps().firstEntry().getValue(),
                     next.line("jangada", "volumes", "list")));
         }
+        if (!volumes.unprotected().isEmpty()) {
+            findings.add(unprotected(volumes, next));
+        }
         if (volumes.hasManualFailures()) {
             findings.add(StatusFinding.of(
                     FindingType.MANUAL_VOLUMES_FAILED,
@@ -54,5 +57,26 @@ final class VolumeFindings {
             }
         }
         return findings;
+    }
+
+    private static StatusFinding unprotected(VolumeStatus volumes, NextCommand next) {
+        int count = volumes.unprotected().size();
+        String names = StatusEvaluator.some(List.copyOf(volumes.unprotected().keySet()));
+        return volumes.unprotected()
+                .firstEntry()
+                .getValue()
+                .map(why -> StatusFinding.of(
+                        FindingType.DATABASES_UNPROTECTED,
+                        count,
+                        names,
+                        why,
+                        next.line("jangada", "backup", "show", "latest")))
+                .orElseGet(() -> StatusFinding.of(
+                        FindingType.DATABASES_NOT_PAUSED,
+                        count,
+                        names,
+                        next.line("jangada", "setup", "--protect-databases")))
+                // No later run would end the finding.
+                .noteIf(volumes.use() == VolumeStatus.Use.MANUAL);
     }
 }

@@ -53,5 +53,9 @@ public final class VolumeMetrics {
                 .sample(volumes.isDamaged() ? 1 : 0);
         out.gauge("jangada_volume_failed", "1 for each volume whose last backup failed.");
         volumes.gaps().keySet().forEach(name -> out.sample(1, "volume", name));
+        out.gauge(
+                "jangada_volume_unprotected",
+                "1 for each volume whose database changed while it was copied, and has no dump.");
+        volumes.unprotected().keySet().forEach(name -> out.sample(1, "volume", name));
     }
 }

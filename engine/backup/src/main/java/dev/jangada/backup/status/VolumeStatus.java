@@ -20,9 +20,10 @@ import java.util.SortedMap;
  * @param newest the newest run that tried all volumes
  * @param failure why the newest run did not reach all volumes, or why its record cannot be read
  * @param gaps the volumes whose newest attempt failed, with the reason, by {@code NAMESPACE/NAME}
+ * @param unprotected the databases whose newest copy is live and has no dump, each with the reason why it was not paused, unless pausing is off
  * @param attempted when the newest run of any kind began
  * @param verification the newest check of the volume data, good or bad
- * @param stored the PVCs that {@code newest} or a later run has backed up, and that have not failed since
+ * @param stored the PVCs that {@code newest} or a later run has backed up, and that are protected and have not failed since
  * @param use why there are volume backups
  */
 public record VolumeStatus(
@@ -30,6 +31,7 @@ public record VolumeStatus(
         Optional<Run> newest,
         Optional<LocalizedMessage> failure,
         SortedMap<String, LocalizedMessage> gaps,
+        SortedMap<String, Optional<LocalizedMessage>> unprotected,
         Optional<Instant> attempted,
         Optional<EvidenceEntry> verification,
         Set<String> stored,

@@ -26,6 +26,7 @@ import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlanner;
@@ -54,21 +55,22 @@ public final class BackupVolumes {
     }
 
     /**
-     * What a backup would do. Looks for the volumes on their nodes, and changes nothing but the Jobs that this may need.
+     * What a backup would do. Looks for the volumes and their databases on the nodes, and changes nothing but the Jobs that this may need.
      *
      * @throws Problem if the API server or the inventory cannot be read
      */
-    public VolumePlan plan() {
-        return connected(Optional.empty(), Optional.empty(), (api, nodes) -> plan(api, nodes, options(api)));
+    public VolumeSurvey plan() {
+        return connected(
+                Optional.empty(), Optional.empty(), (api, nodes) -> survey(api, nodes, /* withSizes= */ false));
     }
 
     /**
-     * As {@link #plan}, with the size of each volume and the databases in them.
+     * As {@link #plan}, with the size of each volume.
      *
      * @throws Problem as {@link #plan}
      */
     public VolumeSurvey survey() {
-        return connected(Optional.empty(), Optional.empty(), this::survey);
+        return connected(Optional.empty(), Optional.empty(), (api, nodes) -> survey(api, nodes, /* withSizes= */ true));
     }
 
     /**
@@ -79,7 +81,7 @@ public final class BackupVolumes {
     public VolumeSurvey surveyWithJobs() {
         return connected(Optional.empty(), Optional.empty(), (api, nodes) -> {
             nodes.probe(MountMessage.NO_NODE_READY);
-            return survey(api, nodes);
+            return survey(api, nodes, /* withSizes= */ true);
         });
     }
 
@@ -95,13 +97,10 @@ public final class BackupVolumes {
                 (api, nodes) -> VolumeSurvey.unseen(VolumePlanner.plan(api, nodes, options(api))));
     }
 
-    private VolumeSurvey survey(VolumeApi api, NodeHosts nodes) {
+    private VolumeSurvey survey(VolumeApi api, NodeHosts nodes, boolean withSizes) {
         VolumeOptions options = options(api);
-        return VolumeSurvey.of(plan(api, nodes, options), nodes, options.system());
-    }
-
-    private static VolumePlan plan(VolumeApi api, NodeHosts nodes, VolumeOptions options) {
-        return VolumePlanner.checkOnNodes(VolumePlanner.plan(api, nodes, options), nodes, options.system());
+        VolumePlan plan = VolumePlanner.checkOnNodes(VolumePlanner.plan(api, nodes, options), nodes, options.system());
+        return VolumeSurvey.of(plan, nodes, options.system(), withSizes);
     }
 
     /**
@@ -212,6 +211,8 @@ public final class BackupVolumes {
                 settings.onlyAnnotated(),
                 settings.hooks(),
                 settings.snapshots(),
+                new PauseRules(settings.maxPause()),
+                settings.databaseCommands(),
                 new SystemDirectories(settings.allowHostPaths()));
     }
 

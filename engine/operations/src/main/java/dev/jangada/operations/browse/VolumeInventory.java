@@ -12,6 +12,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import dev.jangada.settings.Settings;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
@@ -60,6 +61,8 @@ public record VolumeInventory(
         FAILED,
         /** Its newest backup lacks most of the data, so an older one is held. */
         HELD,
+        /** Its database changed while it was copied, and has no dump. */
+        UNPROTECTED,
         /** It was never backed up. */
         NO_BACKUP,
         /** Its newest backup is older than the schedule allows. */
@@ -237,8 +240,10 @@ public record VolumeInventory(
                     .forEach(one -> attempts.put(
                             one.summary().name(),
                             new Attempt(
-                                    State.BACKED_UP,
-                                    Optional.empty(),
+                                    one.summary().isUnprotected() ? State.UNPROTECTED : State.BACKED_UP,
+                                    one.warnings().stream()
+                                            .filter(AnnotationMessage::isAboutLiveDatabase)
+                                            .findFirst(),
                                     one.summary().started())));
             run.gaps()
                     .forEach(one -> attempts.put(
@@ -265,7 +270,9 @@ public record VolumeInventory(
         } else if (isGone && newest.get().hasFiles()) {
             state = State.DELETED;
         } else {
-            state = isOld.test(newest.get().time()) ? State.OLD : State.BACKED_UP;
+            state = isOld.test(newest.get().time()) && !newest.get().summary().isBuiltInDump()
+                    ? State.OLD
+                    : State.BACKED_UP;
         }
         return new Volume(name, state, Optional.empty(), copies, Optional.empty());
     }

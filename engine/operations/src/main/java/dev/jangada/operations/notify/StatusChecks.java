@@ -146,6 +146,15 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .map(hold -> hold.subject() + " " + hold.reason().code())
                             .toList();
         }
+        if (first == FindingType.DATABASES_NOT_PAUSED || first == FindingType.DATABASES_UNPROTECTED) {
+            // With the names in the code, a further database is notified too.
+            return "databases: "
+                    + status.backups()
+                            .flatMap(BackupStatus::volumes)
+                            .orElseThrow()
+                            .unprotected()
+                            .keySet();
+        }
         if (first == FindingType.VOLUME_GAPS) {
             // With the names in the code, a further volume that fails is notified too.
             return "gaps: "

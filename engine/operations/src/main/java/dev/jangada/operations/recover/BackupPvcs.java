@@ -145,8 +145,9 @@ final class BackupPvcs implements AutoCloseable {
 
     /** The dumps whose database is among the objects. */
     List<VolumeBackup> dumps() {
-        return stored.values().stream()
-                .filter(dump -> dump.dumps() > 0 && DumpCommands.hasWorkload(objects, Selection.ALL, dump.name()))
+        return volumes.dumps().stream()
+                .filter(dump -> stored.containsKey(dump.name())
+                        && DumpCommands.hasWorkload(objects, Selection.ALL, dump.name()))
                 .toList();
     }
 

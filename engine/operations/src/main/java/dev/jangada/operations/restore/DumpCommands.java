@@ -3,15 +3,16 @@ package dev.jangada.operations.restore;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.source.CommandHints;
+import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.DumpFormat;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,9 +23,6 @@ import java.util.Optional;
  * @param context the kubeconfig context of the target, unless it is the current one
  */
 public record DumpCommands(CommandHints hints, VolumeStore store, String sourceName, Optional<String> context) {
-
-    private static final byte[] PG_DUMPALL_HEADER =
-            "--\n-- PostgreSQL database cluster dump".getBytes(StandardCharsets.UTF_8);
 
     /**
      * A command line for a shell.
@@ -52,26 +50,22 @@ public record DumpCommands(CommandHints hints, VolumeStore store, String sourceN
      */
     public List<LoadCommand> of(VolumeBackup backup, String namespace) {
         String name = backup.name().toString();
-        String option = context.map(named -> " --context '" + named.replace("'", "'\\''") + "'")
-                .orElse("");
-        String cat = hints.command("jangada", "volumes", "cat", name, "--from", sourceName);
+        var load = new ArrayList<>(List.of("jangada", "volumes", "load", name, "--from", sourceName));
+        if (!namespace.equals(backup.name().namespace())) {
+            load.addAll(List.of("-n", namespace));
+        }
+        context.ifPresent(named -> load.addAll(List.of("--to", new SourceName.Live(named).toString())));
         return store.record(backup).dumps().stream()
-                // The names are copied into a shell.
-                .map(dump -> (namespace + dump.pod() + dump.container()).matches("[-.a-z0-9]+")
-                                && isFromPgDumpall(backup, dump)
-                        ? new LoadCommand(
-                                cat
-                                        + " | kubectl%s exec -i -n %s %s -c %s -- psql -U postgres -d postgres"
-                                                .formatted(option, namespace, dump.pod(), dump.container()),
-                                true)
-                        : new LoadCommand(cat, false))
+                .map(dump -> canLoad(backup, dump)
+                        ? new LoadCommand(hints.command(load.toArray(String[]::new)), true)
+                        : new LoadCommand(
+                                hints.command("jangada", "volumes", "cat", name, "--from", sourceName), false))
                 .toList();
     }
 
-    /** Other dumps need credentials or the name of a database, which only the user knows. */
-    private boolean isFromPgDumpall(VolumeBackup backup, StoredDump dump) {
-        try (InputStream in = store.content(backup).files().read(dump.file())) {
-            return Arrays.equals(in.readNBytes(PG_DUMPALL_HEADER.length), PG_DUMPALL_HEADER);
+    private boolean canLoad(VolumeBackup backup, StoredDump dump) {
+        try (InputStream in = DumpFormat.plain(store.content(backup).files().read(dump.file()))) {
+            return DumpFormat.of(in).isPresent();
         } catch (IOException | Problem unreadable) {
             // The restore does not need the dump, and "volumes cat" reports the damage.
             return false;

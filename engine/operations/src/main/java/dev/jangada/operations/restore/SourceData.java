@@ -16,7 +16,9 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.exec.RestoreHooks;
+import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -122,7 +124,8 @@ final class SourceData implements VolumeBackups {
                     .filter(backup -> backup.warnings() > 0)
                     .ifPresent(backup -> volumes.store().record(backup).warnings().stream()
                             // The plan says that itself, and advice on backups does not help now.
-                            .filter(warning -> !warning.code().equals("database-copied-live"))
+                            .filter(warning -> !AnnotationMessage.isAboutLiveDatabase(warning)
+                                    && !warning.code().equals(PauseMessage.NOT_PAUSED.code()))
                             .forEach(warning -> notes.add(Reason.quoting(
                                     RestoreMessage.DATA_WARNING,
                                     locale -> List.of(
@@ -135,9 +138,9 @@ final class SourceData implements VolumeBackups {
                 notes.addAll(hooks(options.isPresent() ? entry.source() : entry.target()));
             }
         });
-        options.ifPresent(chosen -> stored.values().stream()
-                .filter(backup ->
-                        backup.dumps() > 0 && DumpCommands.hasWorkload(objects, chosen.selection(), backup.name()))
+        options.ifPresent(chosen -> volumes.dumps().stream()
+                .filter(backup -> !missing.contains(backup.name())
+                        && DumpCommands.hasWorkload(objects, chosen.selection(), backup.name()))
                 .forEach(backup -> notes.addAll(dumpCommands(backup, chosen))));
         return List.copyOf(notes);
     }

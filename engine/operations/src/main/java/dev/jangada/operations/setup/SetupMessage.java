@@ -109,5 +109,8 @@ enum SetupMessage implements Message {
     IMAGE_ADVICE,
     TESTING_JOBS,
     JOBS_FAILED,
-    SHEET_KEEP_IMAGE
+    SHEET_KEEP_IMAGE,
+    CANNOT_PAUSE,
+    PAUSE,
+    DATABASE_COMMANDS
 }

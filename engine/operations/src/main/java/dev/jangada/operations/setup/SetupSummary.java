@@ -37,13 +37,6 @@ public final class SetupSummary {
      */
     public record Row(Layer layer, boolean isOn, LocalizedMessage detail) {}
 
-    /**
-     * A database that is copied while it runs.
-     *
-     * @param annotations for its Pod template, one on each line
-     */
-    public record MissingDump(String claim, String product, String annotations) {}
-
     private final SetupTarget target;
     private final Cluster cluster;
     private final Settings settings;
@@ -282,6 +275,15 @@ public final class SetupSummary {
                 .forEach(fault -> notes.add(fault.localized()));
         recorderObstacle.ifPresent(reason -> notes.add(reason.localized()));
         notes.addAll(volumes.notes());
+        if (target.existing().volumes().maxPause().isEmpty()) {
+            settings.volumes()
+                    .maxPause()
+                    .ifPresent(limit -> notes.add(LocalizedMessage.of(SetupMessage.PAUSE, limit.toSeconds())));
+        }
+        if (settings.volumes().databaseCommands()
+                && !target.existing().volumes().databaseCommands()) {
+            notes.add(LocalizedMessage.of(SetupMessage.DATABASE_COMMANDS));
+        }
         if (settings.volumes().hooks() && !target.existing().volumes().hooks()) {
             notes.add(LocalizedMessage.of(SetupMessage.HOOKS));
         }
@@ -325,16 +327,17 @@ public final class SetupSummary {
         return Files.exists(path) || parent == null ? Files.getAttribute(path, "unix:dev") : device(parent);
     }
 
-    /** The databases that need a dump. */
-    public List<MissingDump> missingDumps() {
+    /** What to do about the databases that would not be protected. Lines after the first one are meant to be copied. */
+    public List<LocalizedMessage> unprotectedDatabases() {
         return volumes.survey().stream()
-                .flatMap(survey -> survey.contents().stream())
-                .flatMap(content -> content.undumped().stream()
-                        .map(database -> new MissingDump(
-                                content.copy().name().toString(),
-                                database.product(),
-                                database.annotations(
-                                        content.copy().claim(), content.copy().users()))))
+                .flatMap(survey -> survey.unprotected(settings.volumes().databaseCommands()).entrySet().stream())
+                .map(volume -> volume.getValue().size() == 1
+                        ? volume.getValue().getFirst()
+                        : LocalizedMessage.of(
+                                SetupMessage.CANNOT_PAUSE,
+                                volume.getKey().toString(),
+                                volume.getValue().getFirst(),
+                                volume.getValue().getLast()))
                 .toList();
     }
 

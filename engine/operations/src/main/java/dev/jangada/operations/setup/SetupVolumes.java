@@ -90,9 +90,13 @@ record SetupVolumes(
             Optional<String> image,
             SetupDialog dialog) {
 
-        SetupVolumes plan(boolean hasSsh) {
+        /** @param protectsDatabases whether the user has asked for that; existing volume backups never get it otherwise */
+        SetupVolumes plan(boolean hasSsh, boolean protectsDatabases) {
             // Only a plan with hooks shows whether a Pod asks for a dump.
             ObjectNode section = JsonNodeFactory.instance.objectNode().put("hooks", true);
+            if (protectsDatabases || !existing.volumes().enabled()) {
+                section.put(Setting.VOLUMES_PAUSE.word(), true).put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
+            }
             Cluster cluster = draft.apply(section);
             if (!cluster.settings().volumes().enabled()) {
                 return off(SetupMessage.OFF_IN_SETTINGS);

@@ -19,6 +19,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.AsOf;
+import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeHolds;
@@ -175,7 +176,7 @@ public record SourceVolumes(
                 alternative(name, OpenDamage.read(repository)));
     }
 
-    /** Warns about volume backups that are known to be damaged or to lack data, and names a better copy. */
+    /** Warns about volume backups that are known to be damaged, to lack data or not to protect their database, and names a better copy. */
     public List<Problem> warnings(Collection<VolumeBackup> volumes) {
         OpenDamage known = OpenDamage.read(repository);
         var holds = new VolumeHolds(catalog.all(), List.of());
@@ -187,6 +188,14 @@ public record SourceVolumes(
                         SourceMessage.VOLUME_DATA_DAMAGED,
                         volume.name().toString(),
                         alternative(volume.name(), known)));
+            }
+            if (volume.summary().isUnprotected()) {
+                warnings.add(new Problem(
+                        ExitCode.DONE,
+                        SourceMessage.VOLUME_DATA_UNPROTECTED,
+                        volume.name().toString(),
+                        volume.summary().database().orElse(""),
+                        lastConsistent(volume, known)));
             }
             volume.lineage().holds().stream()
                     .filter(Hold::needsAttention)
@@ -201,6 +210,19 @@ public record SourceVolumes(
                                     sourceOf(good).toString()))));
         }
         return warnings;
+    }
+
+    private LocalizedMessage lastConsistent(VolumeBackup live, OpenDamage known) {
+        return catalog.history(live.name()).reversed().stream()
+                .filter(volume -> volume.time().isBefore(live.time())
+                        && volume.summary().consistency() != Consistency.LIVE
+                        && !known.has(LossKind.VOLUME_BACKUP, volume.id()))
+                .findFirst()
+                .map(volume -> LocalizedMessage.of(
+                        SourceMessage.CONSISTENT_VOLUME_DATA,
+                        volume.time().truncatedTo(ChronoUnit.SECONDS),
+                        sourceOf(volume).toString()))
+                .orElseGet(() -> LocalizedMessage.of(SourceMessage.NO_CONSISTENT_VOLUME_DATA));
     }
 
     /** Names the newest intact data of a volume, preferably from before the source. */
@@ -334,6 +356,17 @@ public record SourceVolumes(
                 })
                 .findFirst()
                 .map(store.runs()::read);
+    }
+
+    /** The dumps, without the built-in ones that a later run no longer needed: its files are newer, and consistent. */
+    public List<VolumeBackup> dumps() {
+        return all().values().stream()
+                .filter(backup -> backup.dumps() > 0
+                        && (!backup.summary().isBuiltInDump()
+                                || run().filter(run ->
+                                                run.isLimited() || run.names().anyMatch(backup.name()::equals))
+                                        .isPresent()))
+                .toList();
     }
 
     /** The data of every volume, by name. It includes PVCs that had been deleted by then. */

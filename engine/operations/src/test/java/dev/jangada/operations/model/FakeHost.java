@@ -125,7 +125,7 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
                                         .formatted(
                                                 content.text().length(),
                                                 file.hashCode() & 0xffffff,
-                                                seconds(content.modified()),
+                                                seconds(cluster.volumeAt(path).listedTime(file, content.modified())),
                                                 file)));
                 printed.append("end 0\0\0");
             }

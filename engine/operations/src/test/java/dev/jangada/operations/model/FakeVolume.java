@@ -1,7 +1,12 @@
 package dev.jangada.operations.model;
 
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** A PVC with its files. */
 final class FakeVolume {
+    static final String DATABASE_FILE = "db-wal";
+
     /** {@code NAMESPACE/NAME}. */
     final String name;
 
@@ -11,6 +16,11 @@ final class FakeVolume {
 
     /** Whether the node shows the empty directory below the mount point. */
     volatile boolean isUnmounted;
+
+    /** Whether {@link #DATABASE_FILE} has another change time in each listing. */
+    volatile boolean isBusy;
+
+    private final AtomicInteger listings = new AtomicInteger();
 
     FakeVolume(String name, String node, String uid) {
         this.name = name;
@@ -24,5 +34,10 @@ final class FakeVolume {
 
     FakeDirectory visible() {
         return isUnmounted ? new FakeDirectory() : disk;
+    }
+
+    /** The time that a listing shows for a file. */
+    Instant listedTime(String file, Instant modified) {
+        return isBusy && file.equals(DATABASE_FILE) ? modified.plusMillis(listings.incrementAndGet()) : modified;
     }
 }

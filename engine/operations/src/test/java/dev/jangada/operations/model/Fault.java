@@ -72,6 +72,20 @@ enum Fault {
             };
         }
     },
+    /** A database that changes during every copy. The last consistent copy must outlast all live ones. */
+    LIVE_DATABASE(Layer.VOLUMES) {
+        @Override
+        Repair begin(Simulation life) {
+            FakeVolume volume = life.cluster.volume(FakeCluster.DATA_VOLUMES.getLast());
+            volume.disk.write(FakeVolume.DATABASE_FILE, "log", life.time.now());
+            volume.isBusy = true;
+            life.suspect.add(volume.name);
+            return _ -> {
+                volume.isBusy = false;
+                volume.disk.delete(FakeVolume.DATABASE_FILE::equals);
+            };
+        }
+    },
     BROKEN_SSH(Layer.HOST_FILES) {
         @Override
         Repair begin(Simulation life) {

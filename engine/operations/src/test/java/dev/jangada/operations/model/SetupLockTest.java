@@ -115,6 +115,7 @@ class SetupLockTest {
                 Optional.empty(),
                 false,
                 false,
+                false,
                 SetupRequest.Timer.NOT_WANTED);
     }
 

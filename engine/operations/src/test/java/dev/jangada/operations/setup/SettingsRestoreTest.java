@@ -197,6 +197,7 @@ final class SettingsRestoreTest {
                 Optional.empty(),
                 false,
                 false,
+                false,
                 SetupRequest.Timer.NOT_WANTED);
     }
 

@@ -17,6 +17,7 @@ import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.plan.VolumePlanner;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +65,8 @@ record ClaimMounts(RunContext run, JsonNode claim, JsonNode volume) {
                     now.stream().filter(pod -> !Pods.node(pod).isEmpty()).toList();
             Optional<Mount> shared = scheduled.stream()
                     .filter(pod -> !VolumeApi.isTerminating(pod))
+                    // A pause needs the files on the node of the writer.
+                    .sorted(Comparator.comparing(pod -> !Pods.mayWrite(pod, VolumeApi.name(claim))))
                     .filter(pod -> !HelperPod.isShared(claim) || run.hosts().isUsable(Pods.node(pod)))
                     .flatMap(pod -> mountOf(pod).stream())
                     .findFirst();

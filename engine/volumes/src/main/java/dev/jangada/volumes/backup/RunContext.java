@@ -6,6 +6,7 @@ import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
@@ -23,7 +24,7 @@ record RunContext(
         VolumeApi api,
         NodeHosts hosts,
         TemporaryObjects temporary,
-        SystemDirectories system,
+        VolumeOptions options,
         BackupHooks hooks,
         SnapshotTimeouts snapshotTimeouts,
         VolumeWriters writers,
@@ -32,7 +33,12 @@ record RunContext(
         Transfer transfer,
         Duration timeout,
         Clock clock,
-        VolumeListener listener) {
+        VolumeListener listener,
+        Turns turns) {
+
+    SystemDirectories system() {
+        return options.system();
+    }
 
     /** How the data of a volume is read, with its progress reported under its name. */
     Transfer transferOf(VolumeName name) {

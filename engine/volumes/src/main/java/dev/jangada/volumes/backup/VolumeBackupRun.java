@@ -9,6 +9,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.volumes.exec.BackupHooks;
+import dev.jangada.volumes.exec.DatabaseDump;
 import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.TemporaryObjects;
@@ -66,7 +67,7 @@ public final class VolumeBackupRun {
             Duration timeout) {}
 
     private final RunContext run;
-    private final NodeTurns turns = new NodeTurns();
+
     private final Map<VolumeName, Stored> stored = new ConcurrentSkipListMap<>();
     private final Map<VolumeName, Missing> gaps = new ConcurrentSkipListMap<>();
 
@@ -108,7 +109,7 @@ public final class VolumeBackupRun {
                     api,
                     hosts,
                     temporary,
-                    options.system(),
+                    options,
                     hooks,
                     new SnapshotTimeouts(),
                     writers,
@@ -117,7 +118,8 @@ public final class VolumeBackupRun {
                     request.transfer(),
                     request.timeout(),
                     store.clock(),
-                    listener));
+                    listener,
+                    new Turns()));
             backups.storeInTime(plan, started.plus(request.timeout()));
             return new VolumeRun(
                     request.origin(),
@@ -155,13 +157,16 @@ public final class VolumeBackupRun {
                 plan.dumps(),
                 MAX_PARALLEL_DUMPS,
                 dump -> attempt(dump.name(), () -> {
-                    DumpCopy.Result result = new DumpCopy(run, dump).store();
+                    DatabaseDump command = dump.command();
+                    DumpCopy.Result result = new DumpCopy(run, dump.name(), command.fileName(), Optional.empty())
+                            .store(() -> command.start(run.api().live()));
                     stored.put(dump.name(), result.stored());
-                    dumped.addAll(result.claims());
+                    command.claimsCoveredBy(result.pod())
+                            .forEach(claim -> dumped.add(new VolumeName(command.namespace(), claim)));
                 }));
         Workers.forEach(queues(plan.copies()), run.hosts().parallel(), queue -> {
-            queue.forEach(copy -> attempt(copy.name(), () -> store(copy, dumped.contains(copy.name()))));
-            queue.getFirst().node().ifPresent(run.hosts()::release);
+            queue.forEach(group -> new PodCopy(run, group, dumped, stored, gaps).run());
+            nodeOf(queue.getFirst()).ifPresent(run.hosts()::release);
         });
         return true;
     }
@@ -170,37 +175,37 @@ public final class VolumeBackupRun {
      * One queue for each node, so that no worker waits for a busy node while another node is idle. The volumes that were quickest last
      * time come first, and new ones last, so that a large volume that hits the time limit does not keep the others from being read.
      */
-    private Collection<List<Copy>> queues(List<Copy> copies) {
+    private Collection<List<List<Copy>>> queues(List<Copy> copies) {
         var lastTook = new HashMap<VolumeName, Duration>();
         run.catalog().all().stream()
                 .sorted(Comparator.comparing(VolumeBackup::time))
                 .forEach(backup -> lastTook.put(
                         backup.name(),
                         Duration.between(backup.time(), backup.summary().finished())));
-        return copies.stream()
+        List<Copy> sorted = copies.stream()
                 .sorted(Comparator.comparing((Copy copy) -> lastTook.getOrDefault(copy.name(), run.timeout()))
                         .thenComparing(VolumeBackupRun::capacity))
+                .toList();
+        // The volumes of a Pod are copied together, when its slowest one has its turn.
+        Map<String, List<Copy>> groups = sorted.reversed().stream()
+                .collect(Collectors.groupingBy(Copy::group, LinkedHashMap::new, Collectors.toList()));
+        return List.copyOf(groups.values()).reversed().stream()
+                .map(List::reversed)
                 .collect(Collectors.groupingBy(
-                        copy -> copy.node().orElse(copy.name().toString()), LinkedHashMap::new, Collectors.toList()))
+                        group -> nodeOf(group).orElse(group.getFirst().name().toString()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values();
+    }
+
+    private static Optional<String> nodeOf(List<Copy> group) {
+        return group.stream().flatMap(copy -> copy.node().stream()).findFirst();
     }
 
     private static BigDecimal capacity(Copy copy) {
         return ResourceQuantity.parse(
                         copy.volume().tree().at("/spec/capacity/storage").asText())
                 .orElse(BigDecimal.ZERO);
-    }
-
-    private void store(Copy planned, boolean hasDump) {
-        var copy = new VolumeCopy(run, planned, turns, hasDump);
-        try {
-            VolumeCopy.Result result = copy.run();
-            stored.put(planned.name(), result.stored());
-            result.gap().ifPresent(reason -> gaps.put(planned.name(), new Missing(planned.name(), reason)));
-        } catch (RuntimeException failure) {
-            copy.warnings().forEach(warning -> run.listener().warn(VolumeRemarks.about(planned.name(), warning)));
-            throw failure;
-        }
     }
 
     private void attempt(VolumeName name, Runnable work) {

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.filetree.Transfer;
+import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.filetree.remote.Pause;
+import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -17,10 +21,11 @@ import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
+import dev.jangada.volumes.mover.Mover;
+import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.plan.PlanMessage;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlanner;
-import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.PodConstraints;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -33,13 +38,16 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Backs up the data of one PVC. */
-final class VolumeCopy {
+/** Reads and stores the data of one PVC, in the steps that {@link PodCopy} chooses. Each throws a {@link Problem} if it fails. */
+final class VolumeCopy implements AutoCloseable {
+
     /** Why a mount went away. The volume is then looked for once more, usually in the Pod that has replaced the old one. */
     private static final Set<Message> MOUNT_LOST =
             Set.of(VolumeBackupMessage.POD_STOPPED, MountMessage.HELPER_YIELDED, MountMessage.HELPER_ENDED);
@@ -54,11 +62,13 @@ final class VolumeCopy {
     private final Copy planned;
     private final JsonNode claim;
     private final ClaimMounts mounts;
-    private final NodeTurns turns;
-    private final boolean hasDump;
     private final ExcludedPaths excluded;
     private final Optional<VolumeBackup> previous;
     private final Set<LocalizedMessage> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
+    private @Nullable Taken snapshot;
+    private @Nullable Mount files;
+    private @Nullable VolumeWriter writer;
+    private @Nullable Reading reading;
 
     /**
      * What was stored.
@@ -68,29 +78,35 @@ final class VolumeCopy {
     record Result(Stored stored, Optional<Remark> gap) {}
 
     /** The state of a volume when reading began. */
-    private record Start(Instant time, List<ObjectNode> users, VolumeMethod method, boolean withHooks) {}
+    record Start(Instant time, List<ObjectNode> users, VolumeMethod method, boolean withHooks) {}
 
-    /** @param hasDump whether this run has stored a dump of the application that uses the PVC */
-    VolumeCopy(RunContext run, Copy planned, NodeTurns turns, boolean hasDump) {
+    /**
+     * The data that would be stored now.
+     *
+     * @param began when its last complete pass began
+     */
+    record Reading(CapturedTree tree, VolumePath path, Start start, Instant began) {
+
+        boolean isSnapshot() {
+            return start.method() == VolumeMethod.SNAPSHOT;
+        }
+    }
+
+    /** A snapshot that has yet to be read. */
+    private record Taken(SnapshotClone csi, Start start) {}
+
+    VolumeCopy(RunContext run, Copy planned) {
         this.run = run;
         this.planned = planned;
         this.claim = planned.claim().tree();
         this.mounts = new ClaimMounts(run, claim, planned.volume().tree());
-        this.turns = turns;
-        this.hasDump = hasDump;
         this.excluded = ExcludedPaths.of(planned.excludedPaths());
         this.previous = run.catalog().previous(planned.name());
         warnings.addAll(planned.warnings());
     }
 
-    /**
-     * Stores the volume.
-     *
-     * @throws Problem if no backup of it was stored
-     */
-    Result run() {
-        requireClaim();
-        return planned.snapshotClass().flatMap(this::fromSnapshot).orElseGet(this::fromFilesWithRetry);
+    Copy planned() {
+        return planned;
     }
 
     /** The warnings so far. A post hook that failed matters even if the volume has failed too. */
@@ -98,80 +114,229 @@ final class VolumeCopy {
         return List.copyOf(warnings);
     }
 
-    /** Empty if the snapshot could not be taken or mounted. A failed pre hook or read is a gap, and no reason to copy the files. */
-    private Optional<Result> fromSnapshot(String snapshotClass) {
-        List<ObjectNode> users = mounts.users(planned.users());
-        JsonNode volume = planned.volume().tree();
-        boolean needsSnapshot = planned.source().isBlock() && !users.isEmpty();
-        if (!needsSnapshot && run.snapshotTimeouts().isHanging(volume)) {
-            warnings.add(LocalizedMessage.of(
-                    VolumeBackupMessage.SNAPSHOT_SKIPPED,
-                    planned.source().driver().orElseThrow()));
-            return Optional.empty();
-        }
-        try (BackupHooks.Running hooks = beginHooks(users);
-                var clone = new SnapshotClone(run, claim)) {
-            var start = new Start(run.clock().instant(), users, VolumeMethod.SNAPSHOT, hooks.withHooks());
-            Mount mount;
-            try {
-                try (hooks) {
-                    clone.take(snapshotClass);
-                }
-                requireClaim();
-                mount = clone.mount(users);
-                run.snapshotTimeouts().succeeded(volume);
-            } catch (Problem problem) {
-                run.snapshotTimeouts()
-                        .failed(
-                                volume,
-                                Duration.between(start.time(), run.clock().instant()));
-                if (VOLUME_LOST.contains(problem.message()) || needsSnapshot) {
-                    throw problem;
-                }
-                warnings.add(LocalizedMessage.of(VolumeBackupMessage.COPIED_WITHOUT_SNAPSHOT, problem));
-                return Optional.empty();
-            }
-            try (mount;
-                    var _ = turns.take(mount.path());
-                    VolumeWriter writer = run.writers().write(run.origin(), previous)) {
-                return Optional.of(store(writer, read(writer, mount, mount.check()), mount.path(), start));
-            }
+    void warn(LocalizedMessage warning) {
+        warnings.add(warning);
+    }
+
+    /** Whether it has a snapshot that has yet to be read. Otherwise it has a {@link #reading}. */
+    boolean hasSnapshot() {
+        return snapshot != null;
+    }
+
+    Reading reading() {
+        return Objects.requireNonNull(reading);
+    }
+
+    Start start() {
+        return snapshot == null ? reading().start() : snapshot.start();
+    }
+
+    /** Returns to an earlier reading, or takes an amended one. */
+    void use(Reading other) {
+        reading = other;
+    }
+
+    /** Takes the snapshot if one is planned, or else reads the files. A failed pre hook is a gap, and no reason to copy the files. */
+    void begin() {
+        requireClaim();
+        if (planned.snapshotClass().isEmpty() || !takeSnapshot()) {
+            readFiles();
         }
     }
 
-    private Result fromFilesWithRetry() {
+    private boolean takeSnapshot() {
+        List<ObjectNode> users = mounts.users(planned.users());
+        if (!needsSnapshot(users)
+                && run.snapshotTimeouts().isHanging(planned.volume().tree())) {
+            warnings.add(LocalizedMessage.of(
+                    VolumeBackupMessage.SNAPSHOT_SKIPPED,
+                    planned.source().driver().orElseThrow()));
+            return false;
+        }
+        try (BackupHooks.Running hooks = beginHooks(users)) {
+            var start = new Start(run.clock().instant(), users, VolumeMethod.SNAPSHOT, hooks.withHooks());
+            snapshot = new Taken(new SnapshotClone(run, claim), start);
+            try (hooks) {
+                snapshot.csi().take(planned.snapshotClass().orElseThrow());
+            } catch (Problem problem) {
+                giveUpSnapshot(start, problem);
+            }
+        }
+        return hasSnapshot();
+    }
+
+    /** Prepares another snapshot. It is taken by {@link SnapshotClone#take}, and counts after {@link #replaceSnapshot}. */
+    SnapshotClone newSnapshot() {
+        return new SnapshotClone(run, claim);
+    }
+
+    void replaceSnapshot(SnapshotClone taken, Instant time) {
+        Start start = start();
+        dropSnapshot();
+        snapshot = new Taken(taken, new Start(time, start.users(), start.method(), start.withHooks()));
+    }
+
+    private boolean needsSnapshot(List<ObjectNode> users) {
+        return planned.source().isBlock() && !users.isEmpty();
+    }
+
+    private void giveUpSnapshot(Start start, Problem problem) {
+        run.snapshotTimeouts()
+                .failed(
+                        planned.volume().tree(),
+                        Duration.between(start.time(), run.clock().instant()));
+        dropSnapshot();
+        if (VOLUME_LOST.contains(problem.message()) || needsSnapshot(start.users())) {
+            throw problem;
+        }
+        warnings.add(LocalizedMessage.of(VolumeBackupMessage.COPIED_WITHOUT_SNAPSHOT, problem));
+    }
+
+    private void dropSnapshot() {
+        Taken taken = snapshot;
+        snapshot = null;
+        if (taken != null) {
+            taken.csi().close();
+        }
+    }
+
+    /** Reads the snapshot, or the files if it cannot be mounted. */
+    void readSnapshot() {
+        Taken taken = Objects.requireNonNull(snapshot);
+        Mount mount;
         try {
-            return fromFiles();
+            requireClaim();
+            mount = taken.csi().mount(taken.start().users());
+            run.snapshotTimeouts().succeeded(planned.volume().tree());
+        } catch (Problem problem) {
+            giveUpSnapshot(taken.start(), problem);
+            readFiles();
+            return;
+        }
+        try (mount;
+                var _ = run.turns().toRead(mount.path())) {
+            reading = new Reading(
+                    read(mount, mount.check(), Optional.empty()),
+                    mount.path(),
+                    taken.start(),
+                    taken.start().time());
+        } finally {
+            dropSnapshot();
+        }
+    }
+
+    /** Reads the files; after an earlier reading, only what has changed since. */
+    void readFiles() {
+        try {
+            readFilesOnce();
         } catch (Problem problem) {
             if (!MOUNT_LOST.contains(problem.message())) {
                 throw problem;
             }
             requireClaim();
-            return fromFiles();
+            releaseFiles();
+            readFilesOnce();
         }
     }
 
-    private Result fromFiles() {
-        try (Mount mount = mounts.open(mounts.users(planned.users()));
-                var _ = turns.take(mount.path());
-                VolumeWriter writer = run.writers().write(run.origin(), previous)) {
+    private void readFilesOnce() {
+        Mount mount = files();
+        try (var _ = run.turns().toRead(mount.path())) {
+            // Both take time, for which no hook should stop the application.
+            var _ = writer();
             mount.path().host().mover().prepare();
             // Mounting and waiting for the node can take long.
             List<ObjectNode> users = mounts.users(planned.users());
-            Start start;
-            CapturedTree tree;
             try (BackupHooks.Running hooks = beginHooks(users)) {
-                start = new Start(run.clock().instant(), users, VolumeMethod.FILES, hooks.withHooks());
-                tree = read(writer, mount, () -> {
-                    requireClaim();
-                    mount.check().run();
-                    if (mount.path().isBlock()) {
-                        VolumePlanner.requireUnusedIfBlock(planned.source(), mounts.users());
-                    }
-                });
+                Instant began = run.clock().instant();
+                Instant first = reading == null ? began : reading.start().time();
+                var start = new Start(first, users, VolumeMethod.FILES, hooks.withHooks());
+                reading =
+                        new Reading(read(mount, () -> checkFiles(mount), Optional.empty()), mount.path(), start, began);
             }
-            return store(writer, tree, mount.path(), start);
         }
+    }
+
+    /** Returns an amended version of the current reading, without using it yet. */
+    Reading amended(Amendment amendment) {
+        Mount mount = files();
+        try (var _ = run.turns().toRead(mount.path())) {
+            CapturedTree tree = read(mount, () -> checkFiles(mount), Optional.of(amendment));
+            Reading first = reading();
+            return new Reading(first.tree().withTreeOf(tree), first.path(), first.start(), first.began());
+        }
+    }
+
+    /** Whether the current reading has a path. */
+    boolean has(String path) {
+        writer().snapshot().flush();
+        return writer().asPrevious(reading().tree()).tree().find(path).isPresent();
+    }
+
+    /** The files that were read, as a pause stages them. */
+    Pause.Directory forPause() {
+        CapturedTree tree = reading().tree();
+        return new Pause.Directory(openFiles(), writer().asPrevious(tree).settledBefore(), tree.youngBytes());
+    }
+
+    /** Whether the volume in use has a file that was written lately. If that cannot be seen, it counts as changing. */
+    boolean isChanging() {
+        if (!hasSnapshot()) {
+            return reading().tree().youngBytes() > 0
+                    || !reading().tree().changed().isEmpty();
+        }
+        try {
+            if (planned.source().isBlock() || start().users().stream().noneMatch(Pods::isRunning)) {
+                return !start().users().isEmpty();
+            }
+            RemoteDirectory directory = openFiles();
+            Duration age = Duration.between(start().time(), run.clock().instant());
+            return directory.hasChangedSince(
+                    directory.checkedAt().minus(age).minus(run.transfer().settleTime()));
+        } catch (Problem unknown) {
+            return true;
+        }
+    }
+
+    private RemoteDirectory openFiles() {
+        VolumePath path = files().path();
+        return RemoteDirectory.open(
+                path.location(planned.source(), excluded).directory(path.host().root()), run.transfer());
+    }
+
+    private Mount files() {
+        if (files == null) {
+            files = mounts.open(mounts.users(planned.users()));
+        }
+        return files;
+    }
+
+    private void releaseFiles() {
+        Mount mount = files;
+        files = null;
+        if (mount != null) {
+            mount.close();
+        }
+    }
+
+    private VolumeWriter writer() {
+        if (writer == null) {
+            writer = run.writers().write(run.origin(), previous);
+        }
+        return writer;
+    }
+
+    private void checkFiles(Mount mount) {
+        requireClaim();
+        mount.check().run();
+        if (mount.path().isBlock()) {
+            VolumePlanner.requireUnusedIfBlock(planned.source(), mounts.users());
+        }
+    }
+
+    /** The Pods that use the PVC now. */
+    List<ObjectNode> users() {
+        return mounts.users();
     }
 
     private BackupHooks.Running beginHooks(List<ObjectNode> users) {
@@ -186,7 +351,7 @@ final class VolumeCopy {
     }
 
     /** @param check throws if the data may no longer be that of the PVC; also decides after the read, and explains a failed one */
-    private CapturedTree read(VolumeWriter writer, Mount mount, Runnable check) {
+    private CapturedTree read(Mount mount, Runnable check, Optional<Amendment> amendment) {
         Runnable tolerant = () -> {
             try {
                 check.run();
@@ -197,14 +362,16 @@ final class VolumeCopy {
                 }
             }
         };
-        VolumePath path = mount.path();
+        Mover mover = mount.path().host().mover();
+        VolumeLocation location = mount.path().location(planned.source(), excluded);
+        Transfer transfer = run.transferOf(planned.name());
+        VolumeWriter into = writer();
+        Optional<CapturedTree> earlier = Optional.ofNullable(reading).map(Reading::tree);
         CapturedTree tree = Watched.run(
                 () -> {
                     try {
-                        return writer.capture(
-                                path.host().mover(),
-                                path.location(planned.source(), excluded),
-                                run.transferOf(planned.name()));
+                        return earlier.map(first -> into.captureAgain(mover, location, transfer, first, amendment))
+                                .orElseGet(() -> into.capture(mover, location, transfer));
                     } catch (Problem problem) {
                         if (!Interruption.caused(problem)) {
                             tolerant.run();
@@ -217,15 +384,11 @@ final class VolumeCopy {
         return tree;
     }
 
-    private Result store(VolumeWriter writer, CapturedTree tree, VolumePath path, Start start) {
-        Optional<Database> database = tree.databaseFiles().stream()
-                .flatMap(file -> Database.of(file).stream())
-                .findFirst();
-        Consistency consistency = consistency(tree, database.isPresent(), start);
-        if (consistency == Consistency.LIVE && !hasDump) {
-            database.ifPresent(found -> warnings.add(found.copiedLive(
-                    planned.claim(), start.users().stream().map(KubeObject::of).toList())));
-        }
+    /** Stores the current reading. */
+    Result store(Verdict verdict) {
+        CapturedTree tree = reading().tree();
+        VolumePath path = reading().path();
+        Start start = reading().start();
         warnAboutFiles(tree, path);
         Optional<LocalizedMessage> missing =
                 VolumeRemarks.missing(tree, path.host().node());
@@ -236,17 +399,20 @@ final class VolumeCopy {
                 .toList();
         List<Remark> others = warnings().stream().map(Remark::of).toList();
 
-        writer.root().entry(tree.node());
-        Stored stored = writer.finish(new VolumeRecord(
+        writer().root().entry(tree.node());
+        Stored stored = writer().finish(new VolumeRecord(
                 new VolumeSummary(
                         planned.name(),
                         start.method(),
-                        consistency,
+                        verdict.consistency(),
                         start.withHooks(),
                         start.time(),
                         run.clock().instant(),
                         tree.files(),
-                        tree.bytes()),
+                        tree.bytes(),
+                        verdict.pause(),
+                        verdict.database().map(Database::product),
+                        verdict.isUnprotected()),
                 Optional.of(planned.claim()),
                 Optional.of(planned.volume()),
                 path.host().node(),
@@ -280,14 +446,14 @@ final class VolumeCopy {
         }
     }
 
-    private Consistency consistency(CapturedTree tree, boolean hasDatabase, Start start) {
-        if (start.method() == VolumeMethod.SNAPSHOT) {
-            return Consistency.SNAPSHOT;
+    /** Deletes the temporary objects. Data that was not stored is reused by the next backup. */
+    @Override
+    public void close() {
+        try {
+            Optional.ofNullable(writer).ifPresent(VolumeWriter::close);
+        } finally {
+            releaseFiles();
+            dropSnapshot();
         }
-        // A database can write through mapped memory, which leaves the times of its files unchanged.
-        boolean mayHideChanges = hasDatabase
-                && (start.users().stream().anyMatch(pod -> !Pods.node(pod).isEmpty())
-                        || mounts.users().stream().anyMatch(Pods::isRunning));
-        return tree.changed().isEmpty() && !mayHideChanges ? Consistency.UNCHANGED : Consistency.LIVE;
     }
 }

@@ -1,6 +1,8 @@
 package dev.jangada.volumes.exec;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Remark;
+import java.util.stream.Stream;
 
 /** User messages about hooks and database dumps. */
 public enum AnnotationMessage implements Message {
@@ -37,5 +39,28 @@ public enum AnnotationMessage implements Message {
     HOOKS_STILL_PENDING,
     DUMP_PRINTED_ERRORS,
     ANNOTATION_INVALID_CHOICE,
-    DATABASE_NOT_DUMPED
+    DATABASE_NOT_DUMPED,
+    DATABASE_NOT_PAUSED,
+    DATABASE_WITHOUT_COMMAND,
+    BACKUP_MODE_FAILED,
+    BACKUP_MODE_OUTSIDE,
+    BACKUP_MODE_DISK,
+    BACKUP_MODE_LOG_LOST,
+    LOAD_REFUSED,
+    LOAD_FAILED;
+
+    /** The warnings about a live database differ only in their advice. */
+    @Override
+    public String code() {
+        return this == DATABASE_NOT_PAUSED || this == DATABASE_WITHOUT_COMMAND
+                ? DATABASE_COPIED_LIVE.code()
+                : Message.super.code();
+    }
+
+    /** Whether a stored warning says that a database was copied live. */
+    public static boolean isAboutLiveDatabase(Remark warning) {
+        return Stream.of(DATABASE_COPIED_LIVE, DATABASE_NOT_DUMPED)
+                .map(Message::code)
+                .anyMatch(warning.code()::equals);
+    }
 }

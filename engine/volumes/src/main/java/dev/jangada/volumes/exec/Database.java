@@ -1,55 +1,95 @@
 package dev.jangada.volumes.exec;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.files.UserText;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.OnOff;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A database that was found in a volume. A copy of its files is unreliable if it was running meanwhile.
  *
- * @param product its name
- * @param command a dump command for the official image, as the value of K8up's annotation
+ * @param command a dump command for the official image, as the value of K8up's annotation; empty if none is known
  */
-public record Database(String product, String command) {
+public record Database(DatabaseKind kind, String command) {
+
+    /** On a PVC, says that the user accepts live copies of its database. */
+    private static final String ACCEPT_ANNOTATION = "jangada.dev/accept-live";
 
     /** Stands for the directory of the volume in a container. */
     private static final String MOUNT_PLACEHOLDER = "MOUNT_PATH/";
 
-    private static final Database POSTGRESQL = new Database(
-            "PostgreSQL",
-            "sh -c 'PGPASSWORD=\"$POSTGRES_PASSWORD\" pg_dumpall --clean --if-exists -U \"${POSTGRES_USER:-postgres}\"'");
+    /** The names of images, including those of Bitnami and the usual operators. */
+    private static final Map<DatabaseKind, Pattern> IMAGES = Map.of(
+            DatabaseKind.POSTGRESQL,
+                    Pattern.compile(
+                            "postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb(-ha)?|spilo-.*|crunchy-postgres(-gis)?|percona-distribution-postgresql"),
+            DatabaseKind.MYSQL, Pattern.compile("mysql(-server)?|mariadb(-galera)?|percona(-server|-xtradb-cluster)?"),
+            DatabaseKind.MONGODB,
+                    Pattern.compile(
+                            "mongo(db(-sharded|-community-server|-enterprise-server)?)?|percona-server-mongodb"),
+            DatabaseKind.REDIS, Pattern.compile("(redis|valkey)(-cluster|-stack(-server)?)?|keydb"),
+            DatabaseKind.ELASTICSEARCH, Pattern.compile("elasticsearch|opensearch"),
+            DatabaseKind.CLICKHOUSE, Pattern.compile("clickhouse(-server)?"));
 
-    private static final Database MYSQL = new Database(
-            "MySQL/MariaDB",
-            "sh -c 'MYSQL_PWD=\"${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD}\""
-                    + " $(command -v mariadb-dump || echo mysqldump --set-gtid-purged=OFF)"
-                    + " -u root --all-databases --single-transaction --routines --events'");
-
-    private static final Database MONGODB = new Database(
-            "MongoDB",
-            "sh -c 'mongodump --archive ${MONGO_INITDB_ROOT_USERNAME:+-u \"$MONGO_INITDB_ROOT_USERNAME\""
-                    + " -p \"$MONGO_INITDB_ROOT_PASSWORD\" --authenticationDatabase admin}'");
-
-    /**
-     * Recognizes a database by one of its files.
-     *
-     * @param path the path of a file, relative to the volume
-     */
-    public static Optional<Database> of(String path) {
-        return switch (path.substring(path.lastIndexOf('/') + 1)) {
-            case "PG_VERSION" -> Optional.of(POSTGRESQL);
-            case "ibdata1" -> Optional.of(MYSQL);
-            case "WiredTiger" -> Optional.of(MONGODB);
-            case String name when name.endsWith("-wal") -> Optional.of(sqlite(path));
-            default -> Optional.empty();
-        };
+    /** The database that has a file. */
+    public static Database of(DatabaseFile file) {
+        return file.kind() == DatabaseKind.SQLITE
+                ? new Database(file.kind(), "sqlite3 -readonly " + MOUNT_PLACEHOLDER + safe(file.prefix()) + " .dump")
+                : of(file.kind());
     }
 
-    private static Database sqlite(String path) {
+    /**
+     * Recognizes a database by the name of an image.
+     *
+     * @param name without registry, path and tag
+     */
+    public static Optional<Database> ofImage(String name) {
+        return IMAGES.entrySet().stream()
+                .filter(image -> image.getValue().matcher(name).matches())
+                .findAny()
+                .map(image -> of(image.getKey()));
+    }
+
+    private static Database of(DatabaseKind kind) {
         return new Database(
-                "SQLite",
-                "sqlite3 -readonly " + MOUNT_PLACEHOLDER + safe(path.replaceAll("^\\.?/|-wal$", "")) + " .dump");
+                kind,
+                switch (kind) {
+                    case POSTGRESQL ->
+                        "sh -c 'PGPASSWORD=\"$POSTGRES_PASSWORD\" pg_dumpall --clean --if-exists -U \"${POSTGRES_USER:-postgres}\"'";
+                    case MYSQL ->
+                        "sh -c 'MYSQL_PWD=\"${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD}\""
+                                + " $(command -v mariadb-dump || echo mysqldump --set-gtid-purged=OFF)"
+                                + " -u root --all-databases --single-transaction --routines --events'";
+                    case MONGODB ->
+                        "sh -c 'mongodump --archive ${MONGO_INITDB_ROOT_USERNAME:+-u \"$MONGO_INITDB_ROOT_USERNAME\""
+                                + " -p \"$MONGO_INITDB_ROOT_PASSWORD\" --authenticationDatabase admin}'";
+                    case REDIS, ELASTICSEARCH, CLICKHOUSE, SQL_SERVER, ROCKSDB, SQLITE -> "";
+                });
+    }
+
+    /** Whether the user accepts live copies of the database in a PVC. */
+    public static boolean acceptsLive(JsonNode claim) {
+        return OnOff.parse(UserText.trimmed(claim.at("/metadata/annotations")
+                        .path(ACCEPT_ANNOTATION)
+                        .asText()))
+                .orElse(false);
+    }
+
+    /** The name of the product. */
+    public String product() {
+        return kind.title();
+    }
+
+    /** Whether Jangada can back it up with the database's own programs. */
+    public boolean hasOwnMethod() {
+        return kind == DatabaseKind.POSTGRESQL || kind == DatabaseKind.MYSQL || kind == DatabaseKind.MONGODB;
     }
 
     /** A name from the volume or the Pod must not become a command in advice that is copied. */
@@ -70,14 +110,28 @@ public record Database(String product, String command) {
             return LocalizedMessage.of(
                     AnnotationMessage.DATABASE_NOT_DUMPED,
                     name,
-                    product,
+                    product(),
                     annotated.get().name());
         }
-        return LocalizedMessage.of(AnnotationMessage.DATABASE_COPIED_LIVE, name, product, annotations(claim, users));
+        return command.isEmpty()
+                ? LocalizedMessage.of(
+                        AnnotationMessage.DATABASE_WITHOUT_COMMAND,
+                        name,
+                        product(),
+                        "kubectl annotate pvc -n %s %s %s=true"
+                                .formatted(claim.namespace(), claim.name(), ACCEPT_ANNOTATION))
+                : LocalizedMessage.of(
+                        AnnotationMessage.DATABASE_COPIED_LIVE, name, product(), annotations(claim, users));
+    }
+
+    /** The same warning if the settings allow no pause, which is the simpler remedy. */
+    public LocalizedMessage notPaused(KubeObject claim) {
+        return LocalizedMessage.of(
+                AnnotationMessage.DATABASE_NOT_PAUSED, claim.namespace() + "/" + claim.name(), product());
     }
 
     /** The annotations that ask for a dump of this database, one on each line. */
-    public String annotations(KubeObject claim, List<KubeObject> users) {
+    private String annotations(KubeObject claim, List<KubeObject> users) {
         return users.stream()
                 .map(AnnotatedPod::of)
                 .flatMap(pod -> pod.mounts()

@@ -8,6 +8,7 @@ import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Lineage;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -82,6 +83,7 @@ record VolumeExpiry(
         Set<String> byRules = new Retention(candidates, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, time.clock())
                 .plan(policy).kept().stream().map(kept -> kept.backup().id()).collect(Collectors.toSet());
         Set<VolumeName> expired = expired(policy, clock);
+        Set<Id> consistent = lastConsistent(isPartial);
         var holds = new VolumeHolds(volumes, runs);
         Set<Id> held = held(
                 holds,
@@ -108,8 +110,18 @@ record VolumeExpiry(
                                 : !expired.contains(volume.name())
                                         && (byRules.contains(volume.id().toString())
                                                 || lastWritten.contains(volume.id())
+                                                || consistent.contains(volume.id())
                                                 || HeldBackups.isInDoubt(volume.time(), clock, policy))))
                 .map(VolumeBackup::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** For each volume, the complete backup that was written last among those that are not live. */
+    private Set<Id> lastConsistent(Predicate<VolumeBackup> isPartial) {
+        return histories(volume -> volume.summary().consistency() != Consistency.LIVE && !isPartial.test(volume))
+                .stream()
+                .map(history ->
+                        Collections.max(history, VolumeBackup.WRITING_ORDER).id())
                 .collect(Collectors.toSet());
     }
 
@@ -162,7 +174,7 @@ record VolumeExpiry(
                 "");
     }
 
-    /** The newest complete backup of each volume, or its newest if none is complete, and the last one before a loss of data. */
+    /** The newest complete backup of each volume, or its newest if none is complete; its last consistent one; and the last one before a loss of data. */
     Set<Id> last() {
         Predicate<VolumeBackup> isPartial = partial();
         var last = new HashMap<VolumeName, VolumeBackup>();
@@ -172,13 +184,15 @@ record VolumeExpiry(
                         volume.name(),
                         volume,
                         (older, newer) -> isPartial.test(newer) && !isPartial.test(older) ? older : newer));
-        return Stream.concat(
+        return Stream.of(
                         last.values().stream().map(VolumeBackup::id),
+                        lastConsistent(isPartial).stream(),
                         held(new VolumeHolds(volumes, runs), isPartial, Instant.MAX).stream())
+                .flatMap(ids -> ids)
                 .collect(Collectors.toSet());
     }
 
-    /** A volume with unreadable files is stored, and is also a gap of its run. */
+    /** A volume with unreadable files is stored, and is also a gap of its run. A database that is not protected is worth no more. */
     private Predicate<VolumeBackup> partial() {
         var gaps = new HashMap<Optional<Id>, Set<VolumeName>>();
         runs.stream()
@@ -187,7 +201,8 @@ record VolumeExpiry(
                 .forEach(run -> run.gaps()
                         .forEach(gap -> gaps.computeIfAbsent(run.origin().backup(), _ -> new HashSet<>())
                                 .add(gap.name())));
-        return volume -> gaps.getOrDefault(volume.origin().backup(), Set.of()).contains(volume.name());
+        return volume -> volume.summary().isUnprotected()
+                || gaps.getOrDefault(volume.origin().backup(), Set.of()).contains(volume.name());
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -50,6 +51,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         Optional<LocalizedMessage> failure = Optional.empty();
         var gaps = new TreeMap<String, LocalizedMessage>();
         var stored = new HashSet<String>();
+        var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
         try {
             for (VolumeRuns.Entry entry : entries.subList(first, entries.size())) {
                 VolumeRun run = new VolumeStore(repository).runs().read(entry);
@@ -62,6 +64,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                         .map(VolumeRun.Stored::summary)
                         .filter(volume -> volume.method() != VolumeMethod.DUMP)
                         .forEach(volume -> stored.add(volume.name().toString()));
+                run.stored().forEach(volume -> noteProtection(volume, unprotected));
                 if (entry.isFull() && entry.volumes() == 0 && entry.gaps() > 0) {
                     // A run in which every volume failed does not make the data any newer.
                     newest = entries.reversed().stream()
@@ -89,16 +92,31 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         }
         Optional<Instant> attempted = entries.reversed().stream().findFirst().map(VolumeRuns.Entry::time);
         stored.removeAll(gaps.keySet());
+        stored.removeAll(unprotected.keySet());
         Instant started = newest.map(VolumeStatus.Run::started).orElse(time.now());
         return Optional.of(new VolumeStatus(
                 maxAge.map(limit -> limit.of(started)),
                 newest,
                 failure,
                 gaps,
+                unprotected,
                 attempted,
                 verification,
                 stored,
                 use(runs, entries, snapshots)));
+    }
+
+    private static void noteProtection(VolumeRun.Stored volume, Map<String, Optional<LocalizedMessage>> unprotected) {
+        String name = volume.summary().name().toString();
+        unprotected.remove(name);
+        if (volume.summary().isUnprotected()) {
+            unprotected.put(
+                    name,
+                    volume.warnings().stream()
+                            .filter(warning -> warning.code().equals(PauseMessage.NOT_PAUSED.code()))
+                            .findFirst()
+                            .map(Remark::localized));
+        }
     }
 
     /** @param attempts the runs that have tried volumes, oldest first */

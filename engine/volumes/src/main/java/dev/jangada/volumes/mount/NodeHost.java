@@ -1,6 +1,9 @@
 package dev.jangada.volumes.mount;
 
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.hosts.Command;
+import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.volumes.mover.Mover;
@@ -116,9 +119,16 @@ public record NodeHost(
                 .map(kibibytes -> Long.parseLong(kibibytes) << 10);
     }
 
-    /** The relative path of a file by which a database is recognized, if one is found near the top of a directory. */
-    public Optional<String> databaseFile(String directory) {
-        return root.output(script("databases", directory)).lines().findFirst();
+    /** A file by which a database is recognized, if one is found near the top of a directory. */
+    public Optional<DatabaseFile> databaseFile(String directory) {
+        return root.output(script("databases", directory, DatabaseKind.ALL_NAMES, DatabaseKind.SQLITE_HEADER))
+                .lines()
+                .filter(line -> line.matches("[dfs] .+"))
+                .flatMap(line -> (line.startsWith("s")
+                                ? Optional.of(DatabaseKind.SQLITE)
+                                : DatabaseKind.ofName(line.substring(2).replaceFirst(".*/", ""), line.startsWith("d")))
+                        .map(kind -> new DatabaseFile(kind, CommandResult.printable(line.substring(2)))).stream())
+                .findFirst();
     }
 
     static Command script(String... arguments) {

@@ -59,6 +59,41 @@ public final class Pods {
         return PodTemplates.claims(pod);
     }
 
+    /** Whether a Pod has a node, and does not mount a PVC read-only. */
+    public static boolean mayWrite(JsonNode pod, String claim) {
+        return !node(pod).isEmpty() && containers(pod).anyMatch(container -> mayWrite(pod, container, claim));
+    }
+
+    /** The same for one of its containers. */
+    public static boolean mayWrite(JsonNode pod, JsonNode container, String claim) {
+        Map<String, String> claims = claims(pod);
+        return pod.at("/spec/volumes")
+                .valueStream()
+                .filter(volume -> claim.equals(claims.get(volume.path("name").asText()))
+                        && !volume.at("/persistentVolumeClaim/readOnly").asBoolean())
+                .anyMatch(volume -> Stream.of("volumeMounts", "volumeDevices")
+                        .flatMap(field -> container.path(field).valueStream())
+                        .anyMatch(mount -> mount.path("name").equals(volume.path("name"))
+                                && !mount.path("readOnly").asBoolean()));
+    }
+
+    /** The containers of a Pod, including its init containers. */
+    public static Stream<JsonNode> containers(JsonNode pod) {
+        return Stream.concat(
+                pod.at("/spec/containers").valueStream(),
+                pod.at("/spec/initContainers").valueStream());
+    }
+
+    /** The name of a container's image, without its registry, path, tag and digest. */
+    public static String imageName(JsonNode container) {
+        return container
+                .path("image")
+                .asText()
+                .replaceFirst("@.*", "")
+                .replaceFirst(".*/", "")
+                .replaceFirst(":.*", "");
+    }
+
     /** The node of a Pod; empty if it is not scheduled. */
     public static String node(JsonNode pod) {
         return pod.at("/spec/nodeName").asText("");

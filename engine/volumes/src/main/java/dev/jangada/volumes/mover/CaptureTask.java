@@ -1,6 +1,7 @@
 package dev.jangada.volumes.mover;
 
 import dev.jangada.filetree.Transfer;
+import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.capture.TreeCapture;
@@ -12,8 +13,10 @@ import java.util.Optional;
  * Stores the files or the block device of a volume.
  *
  * @param name the name of the resulting node
+ * @param amendment what to change in the previous capture, instead of reading all that has changed
  */
-public record CaptureTask(VolumeLocation location, String name, Optional<PreviousCapture> previous) {
+public record CaptureTask(
+        VolumeLocation location, String name, Optional<PreviousCapture> previous, Optional<Amendment> amendment) {
     /**
      * What was stored.
      *
@@ -24,6 +27,9 @@ public record CaptureTask(VolumeLocation location, String name, Optional<Previou
     /** Does the work in this process. */
     public CapturedTree run(ConnectedHost root, SnapshotWriter writer, Transfer transfer) {
         var capture = new TreeCapture(writer, transfer);
+        if (amendment.isPresent()) {
+            return capture.amend(location.directory(root), name, previous.orElseThrow(), amendment.get());
+        }
         return location.isBlock()
                 ? capture.device(root, location.path(), name, previous)
                 : capture.directory(location.directory(root), name, previous);

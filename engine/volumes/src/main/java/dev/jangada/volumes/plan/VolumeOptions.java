@@ -4,6 +4,7 @@ import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.pause.PauseRules;
 import java.util.List;
 
 /**
@@ -16,6 +17,7 @@ import java.util.List;
  * @param onlyAnnotated whether a PVC is backed up only if an annotation selects it
  * @param hooks whether hooks and database dumps may run
  * @param snapshots whether CSI snapshots may be used
+ * @param databaseCommands whether built-in commands may run in the Pod of a database
  */
 public record VolumeOptions(
         Selection backup,
@@ -26,4 +28,6 @@ public record VolumeOptions(
         boolean onlyAnnotated,
         boolean hooks,
         boolean snapshots,
+        PauseRules pause,
+        boolean databaseCommands,
         SystemDirectories system) {}

@@ -1,9 +1,14 @@
 package dev.jangada.volumes.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumeSource;
+import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeName;
@@ -28,6 +33,7 @@ public record VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps
      * @param hooks a line for each hook
      * @param hookWarnings why other hooks do not run
      * @param warnings about the method
+     * @param pauseObstacle why its Pod would not be paused
      */
     public record Copy(
             KubeObject claim,
@@ -38,7 +44,27 @@ public record VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps
             List<String> excludedPaths,
             List<LocalizedMessage> hooks,
             List<LocalizedMessage> hookWarnings,
-            List<LocalizedMessage> warnings) {
+            List<LocalizedMessage> warnings,
+            Optional<LocalizedMessage> pauseObstacle) {
+
+        /** The same for all PVCs to which one Pod alone writes, because they are copied together. */
+        public String group() {
+            List<ObjectNode> writers = PauseRules.writers(
+                    claim.tree(), users.stream().map(KubeObject::tree).toList());
+            return writers.size() == 1 ? VolumeApi.uid(writers.getFirst()) : name().toString();
+        }
+
+        /** The database that the image of a container reveals, if that can write to the PVC. */
+        public Optional<Database> databaseByImage() {
+            return users.stream()
+                    .map(KubeObject::tree)
+                    .flatMap(pod -> pod.at("/spec/containers")
+                            .valueStream()
+                            .filter(container -> Pods.mayWrite(pod, container, claim.name())))
+                    .flatMap(container -> Database.ofImage(Pods.imageName(container)).stream())
+                    .findFirst();
+        }
+
         public VolumeName name() {
             return VolumeName.of(claim);
         }
@@ -56,7 +82,10 @@ public record VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps
             if (snapshotClass.isPresent()) {
                 return Consistency.SNAPSHOT;
             }
-            return users.isEmpty() ? Consistency.UNCHANGED : Consistency.LIVE;
+            if (users.isEmpty()) {
+                return Consistency.UNCHANGED;
+            }
+            return pauseObstacle.isEmpty() ? Consistency.PAUSED : Consistency.LIVE;
         }
     }
 

@@ -197,7 +197,16 @@ public final class VolumePlanner {
                 ? List.of()
                 : PathExclusions.of(options.excludedPaths(), claimTree).patterns();
         return new Copy(
-                claim, volume, pods, node, snapshotClass, excludedPaths, hooks.hooks(), hooks.warnings(), warnings);
+                claim,
+                volume,
+                pods,
+                node,
+                snapshotClass,
+                excludedPaths,
+                hooks.hooks(),
+                hooks.warnings(),
+                warnings,
+                options.pause().obstacle(claimTree, podTrees, !hooks.hooks().isEmpty()));
     }
 
     /**

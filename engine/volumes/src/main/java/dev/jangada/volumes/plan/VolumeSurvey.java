@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.Quantity;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.DatabaseDump;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
@@ -18,8 +18,12 @@ import dev.jangada.volumes.store.VolumeName;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * What the volumes of a plan hold, from a short look on their nodes.
@@ -35,17 +39,21 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
      * What one volume holds.
      *
      * @param bytes the space that it uses if it was measured, else its capacity
-     * @param undumped a database in it whose Pods are running and ask for no dump
+     * @param database what its files reveal
      */
-    public record Content(Copy copy, long bytes, boolean isMeasured, Optional<Database> undumped) {}
+    public record Content(Copy copy, long bytes, boolean isMeasured, Optional<Database> database) {}
 
-    /** Looks at the volumes that are mounted or on a node's disk. Changes nothing. */
-    public static VolumeSurvey of(VolumePlan plan, NodeHosts hosts, SystemDirectories system) {
+    /**
+     * Looks at the volumes that are mounted or on a node's disk. Changes nothing.
+     *
+     * @param withSizes whether to add up their files, which can take long
+     */
+    public static VolumeSurvey of(VolumePlan plan, NodeHosts hosts, SystemDirectories system, boolean withSizes) {
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         var seen = new ConcurrentHashMap<VolumeName, Content>();
         hosts.visit(plan.copies(), VolumeSurvey::node, copy -> {
-            if (System.nanoTime() - deadline < 0) {
-                seen.put(copy.name(), look(copy, hosts, system));
+            if (System.nanoTime() - deadline < 0 && (withSizes || mayBeLive(plan, copy))) {
+                seen.put(copy.name(), look(plan, copy, hosts, system, withSizes));
             }
         });
         return new VolumeSurvey(
@@ -72,19 +80,19 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
                 plan, plan.copies().stream().map(VolumeSurvey::unseen).toList());
     }
 
-    private static Content look(Copy copy, NodeHosts hosts, SystemDirectories system) {
+    private static Content look(
+            VolumePlan plan, Copy copy, NodeHosts hosts, SystemDirectories system, boolean withSize) {
         try {
             Optional<VolumePath> found = directory(copy, hosts, system);
             if (found.isEmpty() || found.get().isBlock()) {
                 return unseen(copy);
             }
             VolumePath path = found.get();
-            Optional<Long> used = path.host().usedBytes(path.path());
-            boolean needsDump = copy.consistency() == Consistency.LIVE
-                    && copy.users().stream().noneMatch(DatabaseDump::isIn);
-            Optional<Database> undumped =
-                    needsDump ? path.host().databaseFile(path.path()).flatMap(Database::of) : Optional.empty();
-            return new Content(copy, used.orElseGet(() -> capacity(copy)), used.isPresent(), undumped);
+            Optional<Long> used = withSize ? path.host().usedBytes(path.path()) : Optional.empty();
+            Optional<Database> database = mayBeLive(plan, copy)
+                    ? path.host().databaseFile(path.path()).map(Database::of)
+                    : Optional.empty();
+            return new Content(copy, used.orElseGet(() -> capacity(copy)), used.isPresent(), database);
         } catch (Problem reportedByTheBackup) {
             return unseen(copy);
         }
@@ -109,6 +117,49 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
         return Quantity.parse(copy.volume().tree().at("/spec/capacity/storage").asText())
                 .map(BigDecimal::longValue)
                 .orElse(0L);
+    }
+
+    private static boolean mayBeLive(VolumePlan plan, Copy copy) {
+        return !copy.users().isEmpty()
+                && copy.pauseObstacle().isPresent()
+                && !Database.acceptsLive(copy.claim().tree())
+                && plan.dumps().stream()
+                        .filter(dump ->
+                                dump.name().namespace().equals(copy.name().namespace()))
+                        .noneMatch(dump -> dump.command()
+                                .claimsCoveredBy(dump.command().pod())
+                                .contains(copy.name().name()));
+    }
+
+    /**
+     * The volumes with a running database that nothing would protect, each with the reason and advice.
+     *
+     * @param hasCommands whether built-in commands may run in the Pods
+     */
+    public SortedMap<VolumeName, List<LocalizedMessage>> unprotected(boolean hasCommands) {
+        Map<String, Long> parts = contents.stream()
+                .filter(content ->
+                        content.database().filter(Database::hasOwnMethod).isPresent())
+                .collect(Collectors.groupingBy(content -> content.copy().group(), Collectors.counting()));
+        var found = new TreeMap<VolumeName, List<LocalizedMessage>>();
+        for (Content content : contents) {
+            Copy copy = content.copy();
+            // Snapshots of two volumes are from two times.
+            if (mayBeLive(plan, copy)
+                    && (copy.consistency() == Consistency.LIVE || parts.getOrDefault(copy.group(), 0L) > 1)) {
+                content.database()
+                        .or(copy::databaseByImage)
+                        .filter(database -> !(hasCommands && database.hasOwnMethod()))
+                        .ifPresent(database -> found.put(
+                                copy.name(),
+                                LiveDatabase.warnings(
+                                        database,
+                                        copy.claim(),
+                                        copy.users(),
+                                        copy.pauseObstacle().orElseThrow())));
+            }
+        }
+        return found;
     }
 
     /** The size of all volumes together. */

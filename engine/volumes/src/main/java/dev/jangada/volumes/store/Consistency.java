@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.LocalizedMessage;
+import java.util.stream.Stream;
 
 /** Whether the data in a volume backup is from one point in time. */
 public enum Consistency implements Coded {
@@ -11,6 +12,10 @@ public enum Consistency implements Coded {
     UNCHANGED("unchanged"),
     /** One point in time, as after a power failure. */
     SNAPSHOT("snapshot"),
+    /** The state at an instant at which its Pod was frozen, as after a crash. */
+    PAUSED("paused"),
+    /** Copied in PostgreSQL's backup mode, with the log that makes it consistent. */
+    BACKUP_MODE("backup-mode"),
     /** Copied while it changed. */
     LIVE("live");
 
@@ -23,6 +28,23 @@ public enum Consistency implements Coded {
     @Override
     public String code() {
         return code;
+    }
+
+    /** What is stored for release 1.0.0, to which a record with another code is damaged. */
+    Consistency released() {
+        return this == PAUSED || this == BACKUP_MODE ? SNAPSHOT : this;
+    }
+
+    /**
+     * Reads a stored consistency.
+     *
+     * @param exact the code of one that is not {@link #released}; that of a later release is ignored
+     */
+    static Consistency parse(String released, String exact) {
+        return Stream.of(values())
+                .filter(known -> known.storedCode().equals(exact))
+                .findFirst()
+                .orElseGet(() -> Coded.parse(Consistency.class, released));
     }
 
     /** The code for tables and plans. Hooks are mentioned, but do not raise it: Jangada cannot know what they achieve. */
@@ -42,6 +64,8 @@ public enum Consistency implements Coded {
                     case DUMP -> StoreMessage.MEANS_DUMP;
                     case UNCHANGED -> StoreMessage.MEANS_UNCHANGED;
                     case SNAPSHOT -> StoreMessage.MEANS_SNAPSHOT;
+                    case PAUSED -> StoreMessage.MEANS_PAUSED;
+                    case BACKUP_MODE -> StoreMessage.MEANS_BACKUP_MODE;
                     case LIVE -> StoreMessage.MEANS_LIVE;
                 });
     }

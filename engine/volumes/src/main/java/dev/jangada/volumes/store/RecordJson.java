@@ -15,6 +15,7 @@ import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,9 +148,20 @@ final class RecordJson {
     }
 
     private static ObjectNode summary(ObjectNode json, VolumeSummary summary) {
+        Consistency consistency = summary.consistency();
+        if (consistency != consistency.released()) {
+            json.put("exactConsistency", consistency.storedCode());
+        }
+        if (summary.pause().isPositive()) {
+            json.put("pauseMillis", summary.pause().toMillis());
+        }
+        summary.database().ifPresent(product -> json.put("database", product));
+        if (summary.isUnprotected()) {
+            json.put("unprotected", true);
+        }
         return name(json, summary.name())
                 .put("method", summary.method().storedCode())
-                .put("consistency", summary.consistency().storedCode())
+                .put("consistency", consistency.released().storedCode())
                 .put("hooks", summary.withHooks())
                 .put("started", summary.started().toString())
                 .put("finished", summary.finished().toString())
@@ -161,12 +173,17 @@ final class RecordJson {
         return new VolumeSummary(
                 name(json),
                 Coded.parse(VolumeMethod.class, json.path("method").asText()),
-                Coded.parse(Consistency.class, json.path("consistency").asText()),
+                Consistency.parse(
+                        json.path("consistency").asText(),
+                        json.path("exactConsistency").asText()),
                 json.path("hooks").asBoolean(),
                 time(json, "started"),
                 time(json, "finished"),
                 json.path("files").asLong(),
-                json.path("bytes").asLong());
+                json.path("bytes").asLong(),
+                Duration.ofMillis(json.path("pauseMillis").asLong()),
+                Optional.ofNullable(json.path("database").textValue()),
+                json.path("unprotected").asBoolean());
     }
 
     private static ObjectNode name(ObjectNode json, VolumeName name) {

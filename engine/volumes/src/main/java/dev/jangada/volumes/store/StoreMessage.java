@@ -11,5 +11,9 @@ enum StoreMessage implements Message {
     MEANS_SNAPSHOT,
     MEANS_LIVE,
     WITH_HOOKS,
-    WITHOUT_HOOKS
+    WITHOUT_HOOKS,
+    MEANS_PAUSED,
+    MEANS_BACKUP_MODE,
+    WITH_PAUSE,
+    NOT_PROTECTED
 }

@@ -8,6 +8,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public record VolumeBackup(
 
     private static final String VOLUME_TAG = "jangada-volume";
     private static final String HOOKS_TAG = "hooks";
+    private static final String UNPROTECTED_TAG = "unprotected";
     private static final String CLAIM_UID_KEY = "claim-uid";
     private static final String PATH_PREFIX = "/volumes/";
 
@@ -77,7 +79,18 @@ public record VolumeBackup(
         origin.backup().ifPresent(backup -> tags.add(tag(Tags.BACKUP_KEY, backup)));
         origin.undoOf().ifPresent(restore -> tags.add(tag("undo", restore)));
         tags.add(tag("method", summary.method().storedCode()));
-        tags.add(tag("consistency", summary.consistency().storedCode()));
+        Consistency consistency = summary.consistency();
+        tags.add(tag("consistency", consistency.released().storedCode()));
+        if (consistency != consistency.released()) {
+            tags.add(tag("exact-consistency", consistency.storedCode()));
+        }
+        if (summary.pause().isPositive()) {
+            tags.add(tag("pause-millis", summary.pause().toMillis()));
+        }
+        summary.database().ifPresent(product -> tags.add(tag("database", product)));
+        if (summary.isUnprotected()) {
+            tags.add(UNPROTECTED_TAG);
+        }
         if (summary.withHooks()) {
             tags.add(HOOKS_TAG);
         }
@@ -128,12 +141,19 @@ public record VolumeBackup(
                     new VolumeSummary(
                             name,
                             Coded.parse(VolumeMethod.class, tags.text("method")),
-                            Coded.parse(Consistency.class, tags.text("consistency")),
+                            Consistency.parse(
+                                    tags.text("consistency"),
+                                    tags.find("exact-consistency").orElse("")),
                             snapshot.tags().contains(HOOKS_TAG),
                             snapshot.time(),
                             Instant.parse(tags.text("finished")),
                             tags.number("files"),
-                            tags.number("bytes")),
+                            tags.number("bytes"),
+                            Duration.ofMillis(tags.find("pause-millis")
+                                    .map(Long::parseLong)
+                                    .orElse(0L)),
+                            tags.find("database"),
+                            snapshot.tags().contains(UNPROTECTED_TAG)),
                     (int) tags.number("dumps"),
                     (int) tags.number("warnings"),
                     snapshot.tags()));

@@ -1,7 +1,9 @@
 package dev.jangada.volumes.store;
 
 import dev.jangada.problem.LocalizedMessage;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * What lists and plans show about a volume backup. It is stored in the snapshot's tags, so reading it needs no index.
@@ -11,6 +13,9 @@ import java.time.Instant;
  * @param finished when reading ended; the data is from between these times
  * @param files the number of files, including dumps
  * @param bytes their total size
+ * @param pause how long its Pod was frozen, even if in vain
+ * @param database the product whose files it has, or of which it is a built-in dump
+ * @param isUnprotected whether that database changed while it was copied, has no dump, and the user has not accepted that
  */
 public record VolumeSummary(
         VolumeName name,
@@ -20,10 +25,46 @@ public record VolumeSummary(
         Instant started,
         Instant finished,
         long files,
-        long bytes) {
+        long bytes,
+        Duration pause,
+        Optional<String> database,
+        boolean isUnprotected) {
 
-    /** The consistency for tables and plans, such as "live, with hooks". */
+    /** A backup without a pause or a known database. */
+    public VolumeSummary(
+            VolumeName name,
+            VolumeMethod method,
+            Consistency consistency,
+            boolean withHooks,
+            Instant started,
+            Instant finished,
+            long files,
+            long bytes) {
+        this(
+                name,
+                method,
+                consistency,
+                withHooks,
+                started,
+                finished,
+                files,
+                bytes,
+                Duration.ZERO,
+                Optional.empty(),
+                false);
+    }
+
+    /** Whether it is a dump that no annotation asked for. Those are made only on days when a pause does not fit. */
+    public boolean isBuiltInDump() {
+        return method == VolumeMethod.DUMP && database.isPresent();
+    }
+
+    /** The consistency for tables and plans, such as "live, with hooks" or "paused (0.25 s)". */
     public LocalizedMessage consistencyLabel() {
-        return consistency.label(withHooks);
+        LocalizedMessage label = consistency.label(withHooks);
+        if (consistency == Consistency.PAUSED) {
+            return LocalizedMessage.of(StoreMessage.WITH_PAUSE, label, pause.toMillis() / 1000.0);
+        }
+        return isUnprotected ? LocalizedMessage.of(StoreMessage.NOT_PROTECTED, label) : label;
     }
 }

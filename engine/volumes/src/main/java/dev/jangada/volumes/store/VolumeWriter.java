@@ -1,7 +1,9 @@
 package dev.jangada.volumes.store;
 
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
+import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.problem.Problem;
@@ -60,8 +62,35 @@ public final class VolumeWriter implements AutoCloseable {
      * @throws Problem if that fails
      */
     public CapturedTree capture(Mover mover, VolumeLocation location, Transfer transfer) {
-        CaptureTask.Result result =
-                mover.capture(new CaptureTask(location, VolumeContent.DATA, previous()), writer, transfer);
+        return run(mover, new CaptureTask(location, VolumeContent.DATA, previous(), Optional.empty()), transfer);
+    }
+
+    /**
+     * Stores the data once more, based on an earlier result of this writer.
+     *
+     * @param amendment empty to read all that has changed
+     * @throws Problem if that fails; the earlier result stays valid
+     */
+    public CapturedTree captureAgain(
+            Mover mover,
+            VolumeLocation location,
+            Transfer transfer,
+            CapturedTree earlier,
+            Optional<Amendment> amendment) {
+        writer.flush();
+        return run(
+                mover,
+                new CaptureTask(location, VolumeContent.DATA, Optional.of(asPrevious(earlier)), amendment),
+                transfer);
+    }
+
+    /** An earlier result of this writer, as the base of another. */
+    public PreviousCapture asPrevious(CapturedTree earlier) {
+        return new PreviousCapture(new StoredTree(repository, earlier.node()), earlier.fingerprint());
+    }
+
+    private CapturedTree run(Mover mover, CaptureTask task, Transfer transfer) {
+        CaptureTask.Result result = mover.capture(task, writer, transfer);
         storedElsewhere += result.storedElsewhere();
         return result.tree();
     }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.Converter;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerProtocol {
     /** Both sides must have the same. */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     /** The first argument of the launcher that starts a worker. */
     public static final String LAUNCHER_OPTION = "--volume-worker";
@@ -72,13 +73,16 @@ public final class WorkerProtocol {
                 String name,
                 @Nullable Node previous,
                 String fingerprint,
-                long bytesPerSecond) implements Request {
+                @Nullable Amendment amendment,
+                long bytesPerSecond)
+                implements Request {
             public static Capture of(CaptureTask task, long bytesPerSecond) {
                 return new Capture(
                         task.location(),
                         task.name(),
                         task.previous().map(last -> last.tree().root()).orElse(null),
                         task.previous().map(PreviousCapture::fingerprint).orElse(""),
+                        task.amendment().orElse(null),
                         bytesPerSecond);
             }
 
@@ -87,7 +91,8 @@ public final class WorkerProtocol {
                         location,
                         name,
                         Optional.ofNullable(previous)
-                                .map(root -> new PreviousCapture(new StoredTree(repository, root), fingerprint)));
+                                .map(root -> new PreviousCapture(new StoredTree(repository, root), fingerprint)),
+                        Optional.ofNullable(amendment));
             }
         }
 
@@ -155,9 +160,14 @@ public final class WorkerProtocol {
     /** A {@link Remark} as workers of all releases send it. */
     record SentRemark(String code, String english, String portuguese) {}
 
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    @JsonSubTypes({@JsonSubTypes.Type(Amendment.Paused.class), @JsonSubTypes.Type(Amendment.Reread.class)})
+    private interface AmendmentTypes {}
+
     /** Maps only the components of records, and not their other methods. */
     private static final JsonMapper MAPPER = JsonMapper.builder(Json.factory().copy())
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .addMixIn(Amendment.class, AmendmentTypes.class)
             .addModule(new SimpleModule()
                     .addSerializer(
                             Remark.class,

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Finds volumes on a node, and changes nothing. Arguments: "facts"; "directory" PATH; "device" PATH; "mounts" TEXT;
-# "same" PATH DIRECTORY...; "mapped" POD_DIRECTORY PV; "size" PATH; "databases" PATH; "survey" PATH...; "all-mounts".
+# "same" PATH DIRECTORY...; "mapped" POD_DIRECTORY PV; "size" PATH; "databases" PATH NAMES HEADER; "survey" PATH...; "all-mounts".
 set -eu
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
@@ -40,7 +40,12 @@ case $1 in
   size) timeout 10 du -sxk -- "$2" 2>/dev/null | cut -f1 | head -n 1 ;;
   databases)
     cd -- "$2"
-    timeout 10 find . -xdev -maxdepth 5 -type f \( -name PG_VERSION -o -name ibdata1 -o -name WiredTiger -o -name '*-wal' \) 2>/dev/null | head -n 1
+    timeout 10 find . -xdev -maxdepth 6 -regextype posix-extended -regex ".*/($3)" -printf '%y %P\n' 2>/dev/null | head -n 20
+    # SQLite files can have any name. Only those that were written lately are opened, and nothing of them is printed.
+    timeout 5 find . -xdev -maxdepth 6 -type f -size +1 -cmin -1440 -printf '%s %P\n' 2>/dev/null | awk '$1 % 512 == 0' | head -n 200 |
+      while read -r _ name; do
+        ! dd if="./$name" bs=16 count=1 iflag=nofollow,nonblock status=none 2>/dev/null | grep -qa "^$4" || printf 's %s\n' "$name"
+      done
     ;;
   survey)
     shift

@@ -3,6 +3,8 @@ package dev.jangada.volumes.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
@@ -279,7 +281,7 @@ class AnnotationsTest {
         ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
         claim.putObject("metadata").put("namespace", "shop").put("name", "data-db-1");
 
-        assertThat(Database.of("PG_VERSION")
+        assertThat(database("PG_VERSION")
                         .orElseThrow()
                         .copiedLive(KubeObject.of(claim), List.of(replica("db-1", "StatefulSet", "db", true))))
                 .isEqualTo(LocalizedMessage.of(
@@ -294,11 +296,11 @@ class AnnotationsTest {
         "app.db-wal,SQLite,sqlite3"
     })
     void recognizesDatabases(String path, String product, String program) {
-        Database database = Database.of(path).orElseThrow();
+        Database database = database(path).orElseThrow();
 
         assertThat(database.product()).isEqualTo(product);
         assertThat(CommandLine.ofDump(database.command()).orElseThrow()).startsWith(program);
-        assertThat(Database.of(path + ".txt")).isEmpty();
+        assertThat(database(path + ".txt")).isEmpty();
     }
 
     @Test
@@ -309,9 +311,7 @@ class AnnotationsTest {
         ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
         claim.putObject("metadata").put("namespace", "shop").put("name", "data-db-0");
 
-        assertThat(Database.of("app/a.db-wal")
-                        .orElseThrow()
-                        .copiedLive(KubeObject.of(claim), List.of(KubeObject.of(pod))))
+        assertThat(database("app/a.db-wal").orElseThrow().copiedLive(KubeObject.of(claim), List.of(KubeObject.of(pod))))
                 .isEqualTo(
                         LocalizedMessage.of(
                                 AnnotationMessage.DATABASE_COPIED_LIVE,
@@ -322,7 +322,11 @@ class AnnotationsTest {
 
     @Test
     void aFileNameDoesNotBecomeACommand() {
-        assertThat(Database.of("a '.shell reboot' b-wal").orElseThrow().command())
-                .doesNotContain("reboot");
+        assertThat(database("a '.shell reboot' b-wal").orElseThrow().command()).doesNotContain("reboot");
+    }
+
+    private static Optional<Database> database(String path) {
+        return DatabaseKind.ofName(path.replaceFirst(".*/", ""), false)
+                .map(kind -> Database.of(new DatabaseFile(kind, path)));
     }
 }

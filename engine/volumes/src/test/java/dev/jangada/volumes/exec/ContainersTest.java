@@ -488,7 +488,7 @@ class ContainersTest {
         List<KubeObject> pods = annotate(
                 new Container("source", Postgres.POD, ""),
                 DatabaseDump.COMMAND_ANNOTATION,
-                Database.of("PG_VERSION").orElseThrow().command());
+                Database.ofImage("postgres").orElseThrow().command());
 
         String sql;
         try (DumpStream dump = DatabaseDump.of(pods).getFirst().start(cluster)) {

@@ -40,6 +40,9 @@ class VolumeExpiryTest {
     private final Map<VolumeRuns.Entry, Optional<VolumeRun>> runs = new LinkedHashMap<>();
     private final Set<Id> backups = new HashSet<>();
 
+    private Consistency consistency = Consistency.LIVE;
+    private boolean isUnprotected;
+
     private static Instant day(int day) {
         return DAY_ZERO.plus(Duration.ofDays(day));
     }
@@ -54,7 +57,17 @@ class VolumeExpiryTest {
 
     private VolumeRun.Stored store(String name, int day, Origin origin) {
         var summary = new VolumeSummary(
-                new VolumeName("shop", name), VolumeMethod.FILES, Consistency.LIVE, false, day(day), day(day), 1, 1);
+                new VolumeName("shop", name),
+                VolumeMethod.FILES,
+                consistency,
+                false,
+                day(day),
+                day(day),
+                1,
+                1,
+                Duration.ZERO,
+                Optional.empty(),
+                isUnprotected);
         volumes.add(new VolumeBackup(id(name + day), id(name + day), id("tree"), origin, summary, 0, 0, List.of()));
         return new VolumeRun.Stored(id(name + day), summary, 0, List.of(), List.of());
     }
@@ -146,6 +159,32 @@ class VolumeExpiryTest {
 
         assertThat(kept(THREE_DAYS, 9)).containsExactly("a0", "a7", "a8", "a9");
         assertThat(names(expiry(9).last())).containsExactly("a0");
+    }
+
+    @Test
+    void liveCopiesNeverDisplaceTheLastConsistentOne() {
+        consistency = Consistency.PAUSED;
+        runs(0, 4, List.of("a"), List.of());
+        consistency = Consistency.LIVE;
+        runs(5, 104, List.of("a"), List.of());
+
+        assertThat(kept(THREE_DAYS, 104)).containsExactly("a102", "a103", "a104", "a4");
+        assertThat(names(expiry(104).last())).containsExactly("a104", "a4");
+
+        consistency = Consistency.BACKUP_MODE;
+        runs(105, 105, List.of("a"), List.of());
+        assertThat(kept(THREE_DAYS, 105)).containsExactly("a103", "a104", "a105");
+    }
+
+    @Test
+    void unprotectedCopiesOfADatabaseDisplaceNoConsistentOneAndAreBounded() {
+        consistency = Consistency.PAUSED;
+        runs(0, 4, List.of("a"), List.of());
+        consistency = Consistency.LIVE;
+        isUnprotected = true;
+        runs(5, 104, List.of("a"), List.of());
+
+        assertThat(kept(THREE_DAYS, 104)).containsExactly("a102", "a103", "a104", "a2", "a3", "a4");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.mount.FakeStorage;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.store.VolumeRun.Missing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,6 +98,8 @@ class VolumePlannerTest {
                 onlyAnnotated,
                 hooks,
                 true,
+                PauseRules.OFF,
+                false,
                 SystemDirectories.NONE);
     }
 

@@ -117,18 +117,19 @@ final class WorkerTest {
         try (Repository outer = init(location)) {
             Request.Open open = open(location, outer, folder);
 
-            var stored = (Reply.Captured) serve(folder, open, new Request.Capture(at(volume), "data", null, "", 0))
-                    .getLast();
+            var stored =
+                    (Reply.Captured) serve(folder, open, new Request.Capture(at(volume), "data", null, "", null, 0))
+                            .getLast();
             CaptureTask.Result first = stored.result();
             CapturedTree tree = first.tree();
             Path target = Files.createDirectory(folder.resolve("target"));
             List<Reply> replies = serve(
                     folder,
                     open,
-                    new Request.Capture(at(volume), "data", tree.node(), tree.fingerprint(), 0),
+                    new Request.Capture(at(volume), "data", tree.node(), tree.fingerprint(), null, 0),
                     new Request.Restore(
                             at(target), tree.node(), List.of(), TreeRestore.Existing.REPLACE, ExcludedPaths.NONE),
-                    new Request.Capture(at(folder.resolve("missing")), "data", null, "", 0));
+                    new Request.Capture(at(folder.resolve("missing")), "data", null, "", null, 0));
 
             assertThat(first.storedElsewhere()).isPositive();
             assertThat(((Reply.Captured) replies.get(1)).result().storedElsewhere())

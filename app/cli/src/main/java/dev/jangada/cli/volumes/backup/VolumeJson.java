@@ -18,13 +18,14 @@ import dev.jangada.volumes.store.VolumeRun.Stored;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The JSON output for the plan and the result of a volume backup run. */
 public final class VolumeJson {
     private VolumeJson() {}
 
-    static ObjectNode of(VolumePlan plan, boolean isEnabled) {
+    static ObjectNode of(VolumePlan plan, Map<VolumeName, List<LocalizedMessage>> unprotected, boolean isEnabled) {
         ObjectNode json = Json.object().put("formatVersion", 1).put("enabled", isEnabled);
         ArrayNode volumes = json.putArray("volumes");
         for (Dump dump : plan.dumps()) {
@@ -35,13 +36,18 @@ public final class VolumeJson {
             ObjectNode volume = add(volumes, copy.name(), copy.method(), copy.consistency())
                     .put("persistentVolume", copy.volume().name())
                     .put("type", copy.source().type())
-                    .put("helperPod", copy.node().isEmpty());
+                    .put("helperPod", copy.node().isEmpty())
+                    .put("unprotected", unprotected.containsKey(copy.name()));
             copy.node().ifPresent(node -> volume.put("node", node));
             copy.snapshotClass().ifPresent(name -> volume.put("snapshotClass", name));
             copy.users().stream().map(KubeObject::name).forEach(volume.putArray("pods")::add);
             copy.excludedPaths().forEach(volume.putArray("excludedPaths")::add);
             copy.hooks().stream().map(LocalizedMessage::toString).forEach(volume.putArray("hooks")::add);
-            addWarnings(volume, warnings(copy).stream().map(Remark::of).toList());
+            addWarnings(
+                    volume,
+                    Stream.concat(warnings(copy).stream(), unprotected.getOrDefault(copy.name(), List.of()).stream())
+                            .map(Remark::of)
+                            .toList());
         }
         return addMissing(json, plan.gaps(), plan.notCovered());
     }
@@ -68,9 +74,17 @@ public final class VolumeJson {
                     .put("files", summary.files())
                     .put("bytes", summary.bytes())
                     .put("storedBytes", stored.addedBytes());
+            addProtection(volume, summary);
             addWarnings(volume, stored.warnings());
         }
         return addMissing(json, run.gaps(), run.notCovered());
+    }
+
+    /** Adds what is known about the pause and the database of a volume backup. */
+    public static ObjectNode addProtection(ObjectNode json, VolumeSummary summary) {
+        summary.database().ifPresent(product -> json.put("database", product));
+        return json.put("pauseSeconds", summary.pause().toMillis() / 1000.0)
+                .put("unprotected", summary.isUnprotected());
     }
 
     private static ObjectNode add(ArrayNode list, VolumeName name, VolumeMethod method, Consistency consistency) {

@@ -28,5 +28,6 @@ enum VolumeTextMessage implements Message {
     /** The backup, the reason. */
     RUN_FAILED,
     TITLE_EXCLUDED_PATHS,
-    EXCLUDED_PATHS
+    EXCLUDED_PATHS,
+    TITLE_UNPROTECTED
 }

@@ -13,11 +13,14 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
+import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeMethod;
+import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,17 +43,24 @@ public final class VolumesPlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Cluster cluster = hosts.applyTo(jangada.globals().cluster());
-        VolumePlan plan = new BackupVolumes(cluster).plan();
+        VolumeSurvey survey = new BackupVolumes(cluster).plan();
+        VolumePlan plan = survey.plan();
+        Map<VolumeName, List<LocalizedMessage>> unprotected =
+                survey.unprotected(cluster.settings().volumes().databaseCommands());
         boolean isEnabled = cluster.settings().volumes().enabled();
         if (output.isJson()) {
-            JsonOutput.print(jangada.terminal(), VolumeJson.of(plan, isEnabled));
+            JsonOutput.print(jangada.terminal(), VolumeJson.of(plan, unprotected, isEnabled));
         } else {
-            text(plan, isEnabled, cluster.api().overrides().namespaces());
+            text(plan, unprotected, isEnabled, cluster.api().overrides().namespaces());
         }
         return (plan.gaps().isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
 
-    private void text(VolumePlan plan, boolean isEnabled, List<String> namespaces) {
+    private void text(
+            VolumePlan plan,
+            Map<VolumeName, List<LocalizedMessage>> unprotected,
+            boolean isEnabled,
+            List<String> namespaces) {
         Terminal terminal = jangada.terminal();
         int volumes = plan.copies().size() + plan.dumps().size();
         terminal.say(
@@ -75,9 +85,12 @@ public final class VolumesPlanCommand implements Callable<Integer> {
         notes.print(VolumeTextMessage.TITLE_EXCLUDED_PATHS);
         plan.copies().forEach(copy -> notes.add(copy.name(), VolumeJson.warnings(copy)));
         notes.print(VolumeTextMessage.TITLE_WARNINGS);
+        unprotected.forEach(notes::add);
+        notes.print(VolumeTextMessage.TITLE_UNPROTECTED);
         notes.print(VolumeTextMessage.TITLE_NOT_COVERED, plan.notCovered());
         notes.print(VolumeTextMessage.TITLE_UNREADABLE, plan.gaps());
-        if (plan.copies().stream().anyMatch(copy -> copy.consistency() == Consistency.LIVE)) {
+        if (plan.copies().stream()
+                .anyMatch(copy -> copy.consistency() == Consistency.LIVE || copy.consistency() == Consistency.PAUSED)) {
             terminal.line("");
             terminal.say(VolumeTextMessage.PLAN_LIVE);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.cli.volumes.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.kube.model.Json;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -23,7 +24,7 @@ public final class VolumeDataJson {
     /** A volume backup, with the same fields as in the output of {@code backup create}. */
     public static ObjectNode of(VolumeBackup volume) {
         VolumeSummary summary = volume.summary();
-        return Json.object()
+        ObjectNode json = Json.object()
                 .put("namespace", summary.name().namespace())
                 .put("name", summary.name().name())
                 .put("method", summary.method().code())
@@ -35,5 +36,6 @@ public final class VolumeDataJson {
                 .put("finished", summary.finished().toString())
                 .put("files", summary.files())
                 .put("bytes", summary.bytes());
+        return VolumeJson.addProtection(json, summary);
     }
 }

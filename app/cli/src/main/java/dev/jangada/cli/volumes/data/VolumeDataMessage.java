@@ -31,5 +31,11 @@ public enum VolumeDataMessage implements Message {
     NO_VOLUMES_TO_VERIFY,
     HEAD_VOLUME,
     PLAN_NEEDED_KEPT,
-    PATHS_EXCLUDED
+    PATHS_EXCLUDED,
+    LOAD_PLAN,
+    LOAD_REPLACES,
+    LOAD_ASK,
+    LOADING,
+    LOADED,
+    LOAD_TARGET_NOT_LIVE
 }

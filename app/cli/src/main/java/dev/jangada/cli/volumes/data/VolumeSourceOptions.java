@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes.data;
 
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.Cluster;
 import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
@@ -27,6 +28,10 @@ final class VolumeSourceOptions {
     Repository open(Jangada jangada) {
         var _ = SourceVolumes.requireBackup(source());
         return use.open(jangada);
+    }
+
+    Cluster cluster(Jangada jangada) {
+        return use.cluster(jangada);
     }
 
     SourceVolumes volumes(Jangada jangada, Repository repository) {

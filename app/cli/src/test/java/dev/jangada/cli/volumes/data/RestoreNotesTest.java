@@ -99,10 +99,9 @@ class RestoreNotesTest {
         String out = stored.fixture().must("restore", "--from=backup:" + id, "-n", "shop", "--yes");
 
         assertThat(out)
-                .containsOnlyOnce("\n  jangada volumes cat shop/pg.statefulset")
+                .containsOnlyOnce("\n  jangada volumes load shop/pg.statefulset --from backup:")
                 .containsOnlyOnce("\n  jangada volumes cat shop/other.statefulset")
-                .containsOnlyOnce(" |\n  kubectl ")
-                .contains(" exec -i -n shop db-0 -c db -- psql -U postgres -d postgres\n");
+                .containsOnlyOnce(" --to live:");
     }
 
     private static List<String> messages(JsonNode notes, String code) {

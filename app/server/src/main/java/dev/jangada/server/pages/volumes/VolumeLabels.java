@@ -16,7 +16,7 @@ final class VolumeLabels {
         return switch (state) {
             case LOST, FAILED -> Mark.BAD;
             case NO_BACKUP -> Mark.NONE;
-            case HELD, OLD -> Mark.WARN;
+            case HELD, UNPROTECTED, OLD -> Mark.WARN;
             case SKIPPED, DELETED -> Mark.GONE;
             case BACKED_UP -> Mark.OK;
         };
@@ -29,6 +29,7 @@ final class VolumeLabels {
             case FAILED -> VolumesPageMessage.STATE_FAILED;
             case NO_BACKUP -> VolumesPageMessage.STATE_NO_BACKUP;
             case HELD -> VolumesPageMessage.STATE_HELD;
+            case UNPROTECTED -> VolumesPageMessage.STATE_UNPROTECTED;
             case OLD -> VolumesPageMessage.STATE_OLD;
             case SKIPPED -> VolumesPageMessage.STATE_SKIPPED;
             case DELETED -> VolumesPageMessage.STATE_DELETED;

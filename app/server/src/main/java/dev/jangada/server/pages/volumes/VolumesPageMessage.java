@@ -66,5 +66,6 @@ enum VolumesPageMessage implements Message {
     RESTORE_FILES,
     RESTORE_DUMP,
     BROWSE,
-    STATE_HELD
+    STATE_HELD,
+    STATE_UNPROTECTED
 }

@@ -1,0 +1,302 @@
+package dev.jangada.cli.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.cli.CliResult;
+import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.lab.ChildJvm;
+import dev.jangada.lab.LabException;
+import dev.jangada.lab.Standalone;
+import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.Bank;
+import dev.jangada.lab.storage.VolumeLab;
+import dev.jangada.volumes.exec.Database;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Five real databases under transfers on a kubeadm host, which is protected by nothing but {@code jangada setup}. The kubelet gives each Pod
+ * a control group. {@code -Djangada.rounds} sets the number of backups and restores.
+ */
+@Standalone
+@Tag("root")
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(2400)
+@SuppressWarnings("NullAway.Init") // start() sets the fields
+final class DatabasesTest {
+
+    private static final String BANK = "bank";
+    private static final List<Bank> ALL = List.of(Bank.values());
+
+    /** Makes a pass take as long as that of a larger database. */
+    private static final String SLOW = "bandwidth: 15MB";
+
+    private VolumeLab lab;
+    private BackupFixture backups;
+    private VolumeTrial trial;
+    private Path settings;
+    private String afterSetup;
+    private int copies;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        lab = VolumeLab.start(0);
+        lab.useGroupsForPods();
+        lab.installDatabases();
+        ALL.forEach(bank -> bank.create(lab, BANK));
+        ALL.forEach(bank -> bank.startTransfers(lab, BANK));
+        backups = BackupFixture.onDirectory(folder, lab.cluster().kubeconfig());
+        trial = new VolumeTrial(lab, BANK, backups);
+        settings = folder.resolve("jangada.yaml");
+        assertThat(trial.succeeds("setup", "--inventory=" + lab.cluster().inventory(), "--no-schedule", "--yes"))
+                .containsIgnoringWhitespaces("(volumes.pause)", "(volumes.databaseCommands)");
+        afterSetup = Files.readString(settings);
+    }
+
+    @AfterEach
+    void noClientHasSeenAnErrorAndNoPodHasRestarted() throws IOException {
+        Files.writeString(settings, afterSetup);
+        ALL.forEach(bank -> bank.requireTransfers(lab, BANK));
+        assertThat(lab.cluster().api().get("/api/v1/namespaces/bank/pods").findValuesAsText("restartCount"))
+                .hasSize(5)
+                .containsOnly("0");
+    }
+
+    @AfterAll
+    void stop() {
+        lab.close();
+    }
+
+    /** Replaces the section {@code volumes}. */
+    private void volumes(String keys) throws IOException {
+        Files.writeString(settings, afterSetup.replaceFirst("(?m)^volumes:\n( +.*\n)+", "volumes: {" + keys + "}\n"));
+    }
+
+    private Map<String, JsonNode> backup() {
+        return BackupFixture.json(trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--output=json"))
+                .at("/volumes/stored")
+                .valueStream()
+                .collect(Collectors.toMap(stored -> stored.path("name").asText(), stored -> stored));
+    }
+
+    private static List<String> field(Map<String, JsonNode> stored, String name) {
+        return stored.values().stream()
+                .map(volume -> volume.path(name).asText())
+                .toList();
+    }
+
+    /** Restores the latest backup into a new namespace, and returns its name. */
+    private String restore() {
+        String namespace = "copy" + ++copies;
+        trial.restore("--namespace-mapping=" + BANK + "=" + namespace);
+        return namespace;
+    }
+
+    private void delete(String namespace) {
+        lab.kubectl("delete", "statefulsets,pvc", "--all", "-n", namespace, "--wait=false");
+    }
+
+    private JsonNode status() {
+        return BackupFixture.json(
+                backups.run("status", "--timeout=120s", "--output=json").out());
+    }
+
+    @Test
+    @Order(1)
+    void everyPausedCopyIsRight() {
+        var transfers = new EnumMap<Bank, Long>(Bank.class);
+        for (int round = 0; round < Integer.getInteger("jangada.rounds", 10); round++) {
+            Map<String, JsonNode> stored = backup();
+            assertThat(field(stored, "consistency")).hasSize(6).containsOnly("paused");
+            assertThat(field(stored, "pauseSeconds")).doesNotContain("0.0");
+            String copy = restore();
+            for (Bank bank : ALL) {
+                long count = bank.check(lab, copy);
+                assertThat(count).as(bank.workload()).isGreaterThan(transfers.getOrDefault(bank, 0L));
+                transfers.put(bank, count);
+            }
+            System.out.println("pauses: " + field(stored, "pauseSeconds") + ", transfers: " + transfers);
+            delete(copy);
+        }
+        assertThat(status().at("/protection/volumes/state").asText()).isEqualTo("on");
+    }
+
+    @Test
+    @Order(2)
+    void withoutThePauseCopiesAreWrongAndJangadaSaysSo() throws IOException {
+        volumes(SLOW + ", includeNamespaces: [bank]");
+        assertThat(trial.succeeds("volumes", "plan"))
+                .contains("Not protected", "bank/data-sqlite-0", "bank/log-postgres-0");
+
+        Map<String, JsonNode> stored = backup();
+
+        assertThat(field(stored, "consistency")).containsOnly("live");
+        assertThat(field(stored, "unprotected")).containsOnly("true");
+        assertThat(field(stored, "database"))
+                .containsExactlyInAnyOrder(
+                        "PostgreSQL", "PostgreSQL", "MySQL/MariaDB", "MongoDB", "Redis/Valkey", "SQLite");
+        JsonNode status = status();
+        assertThat(status.at("/protection/volumes/state").asText()).isEqualTo("failing");
+        assertThat(status.path("findings").toString()).contains("databases-not-paused", "setup --protect-databases");
+        assertThat(trial.restore("--namespace-mapping=bank=control"))
+                .containsIgnoringWhitespaces("is not protected", "The last consistent copy is from");
+        var wrong = new ArrayList<Bank>();
+        for (Bank bank : ALL) {
+            try {
+                var _ = bank.check(lab, "control");
+            } catch (LabException e) {
+                System.out.println(e.getMessage());
+                wrong.add(bank);
+            }
+        }
+        delete("control");
+        System.out.println("wrong without the pause: " + wrong);
+        assertThat(wrong).isNotEmpty();
+
+        lab.kubectl("annotate", "pvc", "data-valkey-0", "-n", BANK, "jangada.dev/accept-live=true");
+        lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause=false");
+        try {
+            trial.succeeds("setup", "--protect-databases", "--no-schedule", "--dry-run");
+            volumes("pause: true, includeNamespaces: [bank]");
+            assertThat(backup().values().stream()
+                            .filter(volume ->
+                                    !volume.path("consistency").asText().equals("paused"))
+                            .map(volume -> volume.path("name").asText() + " " + volume.path("unprotected")))
+                    .containsExactlyInAnyOrder("data-valkey-0 false", "data-sqlite-0 true");
+            assertThat(status().path("findings").toString())
+                    .contains("databases-unprotected", "jangada.dev/pause")
+                    .doesNotContain("valkey");
+        } finally {
+            lab.kubectl("annotate", "pvc", "data-valkey-0", "-n", BANK, "jangada.dev/accept-live-");
+            lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause-");
+        }
+    }
+
+    @Test
+    @Order(3)
+    void databasesWhoseChangesExceedTheBudgetUseTheirOwnMethods() throws IOException {
+        List<Bank> large = List.of(Bank.POSTGRES, Bank.MARIADB, Bank.MONGODB);
+        // A sparse file that was just written is as much to stage as a large table.
+        large.forEach(bank -> lab.exec(BANK, bank.pod(), "truncate -s 1G /data/ballast"));
+        volumes(SLOW + ", pause: true, maxPause: 1s, databaseCommands: true, includeNamespaces: [bank]");
+        Map<String, JsonNode> stored;
+        try {
+            stored = backup();
+        } finally {
+            large.forEach(bank -> lab.exec(BANK, bank.pod(), "rm /data/ballast"));
+        }
+
+        stored.keySet().removeAll(List.of("data-valkey-0", "data-sqlite-0"));
+        assertThat(stored.values().stream()
+                        .map(volume -> volume.path("name").asText() + " "
+                                + volume.path("consistency").asText()))
+                .containsExactlyInAnyOrder(
+                        "data-postgres-0 backup-mode",
+                        "log-postgres-0 backup-mode",
+                        "data-mariadb-0 live",
+                        "mariadb-0.pod dump",
+                        "data-mongodb-0 live",
+                        "mongodb-0.pod dump");
+        assertThat(field(stored, "unprotected")).containsOnly("false");
+        assertThat(field(stored, "pauseSeconds")).containsOnly("0.0");
+        assertThat(stored.toString()).doesNotContain(Bank.PASSWORD);
+        assertThat(lab.exec(
+                        BANK,
+                        "postgres-0",
+                        "PGPASSWORD=$POSTGRES_PASSWORD psql -Atc 'SELECT count(*) FROM pg_replication_slots'"))
+                .isEqualTo("0\n");
+        assertThat(trial.restore("--namespace-mapping=bank=large"))
+                .contains("jangada volumes load bank/mariadb-0.pod", "jangada volumes load bank/mongodb-0.pod");
+        assertThat(Bank.POSTGRES.check(lab, "large")).isPositive();
+        delete("large");
+
+        for (Bank bank : List.of(Bank.MARIADB, Bank.MONGODB)) {
+            bank.create(lab, "loaded");
+            bank.startTransfers(lab, "loaded");
+            bank.stopTransfers(lab, "loaded");
+            long before = bank.check(lab, "loaded");
+            String dump = "bank/" + bank.pod() + ".pod";
+            assertThat(backups.run("volumes", "load", dump, "-n", "loaded").code())
+                    .isEqualTo(5);
+            assertThat(bank.check(lab, "loaded")).isEqualTo(before);
+
+            trial.succeeds("volumes", "load", dump, "-n", "loaded", "--yes");
+
+            assertThat(bank.check(lab, "loaded")).isGreaterThan(before);
+        }
+        delete("loaded");
+    }
+
+    @Test
+    @Order(4)
+    void theUsersOwnDumpWinsAndIsLoadedOnlyWithoutClients() throws IOException {
+        lab.kubectl(
+                "annotate",
+                "pod",
+                "postgres-0",
+                "-n",
+                BANK,
+                "k8up.io/backupcommand="
+                        + Database.ofImage("postgres").orElseThrow().command());
+        volumes(
+                "hooks: true, databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/data-m*, bank/data-v*, bank/data-s*]");
+        try {
+            Map<String, JsonNode> stored = backup();
+            assertThat(field(stored, "consistency")).containsExactlyInAnyOrder("dump", "live", "live");
+            assertThat(field(stored, "unprotected")).containsOnly("false");
+        } finally {
+            lab.kubectl("annotate", "pod", "postgres-0", "-n", BANK, "k8up.io/backupcommand-");
+        }
+        CliResult refused = backups.run("volumes", "load", "postgres.statefulset", "--yes");
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("Other clients are connected");
+
+        Bank.POSTGRES.create(lab, "dumped");
+        long before = Bank.POSTGRES.check(lab, "dumped");
+        trial.succeeds("volumes", "load", "bank/postgres.statefulset", "-n", "dumped", "--yes");
+
+        assertThat(Bank.POSTGRES.check(lab, "dumped")).isGreaterThan(before);
+        delete("dumped");
+    }
+
+    @Test
+    @Order(5)
+    void aKilledBackupLeavesNoPodFrozenAndNothingStaged() {
+        SystemdHost node = lab.cluster().host("node1");
+        String frozen =
+                "grep -rqsxE 'FROZEN|1' --include=freezer.state --include=cgroup.freeze /sys/fs/cgroup/*/kubepods /sys/fs/cgroup/kubepods";
+        String staged = "ls -l /proc/[0-9]*/fd 2>/dev/null | grep -q jangada-pause";
+        try (ChildJvm run = backups.start("backup", "create", "--no-etcd", "--no-hosts")) {
+            node.shell("until " + frozen + "; do [ $((tries += 1)) -lt 10000 ]; sleep 0.01; done");
+            run.kill();
+        }
+
+        Wait.until(
+                Duration.ofMinutes(1),
+                () -> node.run("sh", "-c", frozen + " || " + staged).exit() != 0,
+                () -> new LabException("a Pod stays frozen, or its data staged"));
+        assertThat(field(backup(), "consistency")).containsOnly("paused");
+    }
+}

@@ -1,0 +1,50 @@
+package dev.jangada.filetree;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The databases that are recognized by the names or the first bytes of their files. The names include those in separate log directories. */
+public enum DatabaseKind {
+    POSTGRESQL("PostgreSQL", "PG_VERSION|archive_status|PG_[0-9]+_[0-9]{9}"),
+    MYSQL("MySQL/MariaDB", "ibdata1|ib_logfile0|#ib_redo[0-9]+|aria_log_control"),
+    MONGODB("MongoDB", "WiredTiger|WiredTigerLog[.][0-9]+"),
+    REDIS("Redis/Valkey", "appendonly[.]aof|appendonly[.]aof[.]manifest|dump[.]rdb"),
+    ELASTICSEARCH("Elasticsearch/OpenSearch", "translog[.]ckp"),
+    CLICKHOUSE("ClickHouse", "format_version[.]txt"),
+    SQL_SERVER("SQL Server", "master[.]mdf"),
+    ROCKSDB("RocksDB/LevelDB", "MANIFEST-[0-9]{6}"),
+    SQLITE("SQLite", "[^/]+(-wal|[.]db-journal|[.]sqlite3?)");
+
+    /** How every SQLite database begins, whatever its name and journal mode. */
+    public static final String SQLITE_HEADER = "SQLite format 3";
+
+    /** A regular expression for the names of all kinds, for Java and as a POSIX extended one. */
+    public static final String ALL_NAMES =
+            Stream.of(values()).map(kind -> kind.names).collect(Collectors.joining("|"));
+
+    private static final Pattern ANY_NAME = Pattern.compile(ALL_NAMES);
+
+    private final String title;
+    private final String names;
+
+    DatabaseKind(String title, String names) {
+        this.title = title;
+        this.names = names;
+    }
+
+    /** The name of the product. */
+    public String title() {
+        return title;
+    }
+
+    /** The kind that has a file or directory of this name. */
+    public static Optional<DatabaseKind> ofName(String name, boolean isDirectory) {
+        return ANY_NAME.matcher(name).matches()
+                ? Stream.of(values())
+                        .filter(kind -> name.matches(kind.names) && (!isDirectory || kind == POSTGRESQL))
+                        .findFirst()
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,247 @@
+package dev.jangada.filetree.remote;
+
+import dev.jangada.concurrent.Background;
+import dev.jangada.filetree.TreeMessage;
+import dev.jangada.filetree.entry.BlockInput;
+import dev.jangada.hosts.Command;
+import dev.jangada.hosts.CommandResult;
+import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.HostScript;
+import dev.jangada.problem.ByteSize;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Freezes the processes that write to some directories of a host, and stages what has changed in them. A guard on the host thaws them after
+ * the budget at the latest. The staged data exists until this is closed. For one use by one thread.
+ */
+public final class Pause implements AutoCloseable {
+
+    private static final String SCRIPT_TEXT = HostScript.text(Pause.class, "pause.sh");
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
+
+    /** Few hosts stage faster, so more data is not even rehearsed. */
+    private static final long MAX_BYTES_PER_MILLISECOND = 1 << 20;
+
+    /**
+     * The control groups to freeze.
+     *
+     * @param parent a POSIX extended regular expression for the name of a group that may contain all members, without {@code #}
+     * @param members a part of the name of each group that has processes, such as the ID of a container
+     */
+    public record Groups(String parent, List<String> members) {}
+
+    /**
+     * A directory that was captured while its writers ran.
+     *
+     * @param since the time on the host from which changes may be missing in that capture
+     * @param youngBytes the size of the files that had changed since then
+     */
+    public record Directory(RemoteDirectory remote, Instant since, long youngBytes) {}
+
+    private final ConnectedHost host;
+    private final Groups groups;
+    private final Duration budget;
+    private final Pipe toHost = new Pipe();
+    private final Pipe fromHost = new Pipe();
+    private @Nullable Background<CommandResult> running;
+    private volatile Duration length = Duration.ZERO;
+
+    /** Does nothing yet. */
+    public Pause(ConnectedHost host, Groups groups, Duration budget) {
+        this.host = host.asRoot();
+        this.groups = groups;
+        this.budget = budget;
+    }
+
+    /** How long the processes were frozen, also after a failure; zero if they were not, or if the host has not said it. */
+    public Duration length() {
+        return length;
+    }
+
+    /**
+     * Pauses, and returns after the thaw.
+     *
+     * @param meanwhile further work for the pause, such as taking snapshots
+     * @param expected how long that work takes
+     * @return the staged data of each directory
+     * @throws Problem if the work would not fit, or was not done while the processes were frozen
+     */
+    public List<Staged> run(List<Directory> directories, Optional<Runnable> meanwhile, Duration expected) {
+        // A third is left for a disk that is slower than in the rehearsal.
+        Duration rehearsalLimit = budget.multipliedBy(2).dividedBy(3);
+        long bytes = directories.stream().mapToLong(Directory::youngBytes).sum();
+        if (expected.compareTo(rehearsalLimit) > 0 || bytes > rehearsalLimit.toMillis() * MAX_BYTES_PER_MILLISECOND) {
+            throw refusal("slow", "", bytes);
+        }
+        var words = new ArrayList<>(List.of(
+                "env",
+                "LC_ALL=C",
+                "sh",
+                "-c",
+                SCRIPT_TEXT,
+                "pause.sh",
+                seconds(budget),
+                seconds(rehearsalLimit),
+                meanwhile.isPresent() ? "yes" : "no",
+                groups.parent(),
+                String.join(" ", groups.members()),
+                RemoteScript.SCRIPT_TEXT));
+        directories.forEach(directory -> words.addAll(directory.remote().stagingArguments(directory.since())));
+        Background<CommandResult> command = Background.start(() -> {
+            try {
+                return host.run(new Command(words, this::heartbeats, Pipe.NO_LIMIT), fromHost.sink());
+            } finally {
+                fromHost.end();
+            }
+        });
+        running = command;
+        try {
+            List<Staged> staged = follow(meanwhile, bytes);
+            if (staged.size() != directories.size()) {
+                throw new IOException("a directory is missing");
+            }
+            return staged;
+        } catch (EOFException ended) {
+            throw problem(TreeMessage.PAUSE_FAILED, command.await().lastError());
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Reads the events of the script up to the thaw. */
+    private List<Staged> follow(Optional<Runnable> meanwhile, long bytes) throws IOException {
+        var events = new BufferedReader(new InputStreamReader(output(), StandardCharsets.UTF_8));
+        var last = new Staged(0, "", new Staged.Range(0, 0), new Staged.Range(0, 0));
+        var staged = new ArrayList<Staged>();
+        Optional<Problem> failure = Optional.empty();
+        for (String line = events.readLine(); line != null; line = events.readLine()) {
+            String[] event = (line + " ").split(" ", 3);
+            switch (event[0]) {
+                case "refused" -> throw refusal(event[1], event[2].strip(), bytes);
+                case "holder" ->
+                    last = new Staged(Long.parseLong(event[1]), event[2].strip(), last.listing(), last.archive());
+                case "frozen" -> failure = meanwhile.flatMap(this::runWhileFrozen);
+                case "staged" -> {
+                    last = new Staged(
+                            last.process(),
+                            last.token(),
+                            new Staged.Range(last.listing().to(), Long.parseLong(event[1])),
+                            new Staged.Range(last.archive().to(), Long.parseLong(event[2].strip())));
+                    staged.add(last);
+                }
+                case "failed" ->
+                    failure = Optional.of(
+                            switch (event[1]) {
+                                case "99" -> problem(TreeMessage.PAUSE_OTHER_WRITER);
+                                case "137" -> problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
+                                default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(event[2].strip()));
+                            });
+                case "thawed" -> {
+                    length = Duration.ofMillis(Long.parseLong(event[2].strip()));
+                    if (failure.isPresent() || !event[1].equals("whole")) {
+                        throw failure.orElseGet(
+                                () -> problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0));
+                    }
+                    return staged;
+                }
+                default -> throw new IOException(line);
+            }
+        }
+        throw new EOFException();
+    }
+
+    private Optional<Problem> runWhileFrozen(Runnable work) {
+        try {
+            work.run();
+            return Optional.empty();
+        } catch (Problem problem) {
+            return Optional.of(problem);
+        } finally {
+            try {
+                var _ = toHost.put("continue\n".getBytes(StandardCharsets.US_ASCII), HEARTBEAT_INTERVAL);
+            } catch (TimeoutException e) {
+                // The guard thaws without that line, and reports it.
+            }
+        }
+    }
+
+    private InputStream output() {
+        return new BlockInput() {
+            @Override
+            protected @Nullable ByteBuffer nextBlock() {
+                try {
+                    return fromHost.take(budget.multipliedBy(2).plus(Command.USUAL_LIMIT));
+                } catch (TimeoutException e) {
+                    throw problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
+                }
+            }
+        };
+    }
+
+    /** The input of the script: what is sent to it and, after the thaw, an empty line now and then. */
+    private InputStream heartbeats() {
+        return new BlockInput() {
+            @Override
+            protected @Nullable ByteBuffer nextBlock() {
+                while (true) {
+                    try {
+                        return toHost.take(HEARTBEAT_INTERVAL);
+                    } catch (TimeoutException e) {
+                        if (length.isPositive()) {
+                            return ByteBuffer.wrap(new byte[] {'\n'});
+                        }
+                    }
+                }
+            }
+        };
+    }
+
+    private Problem refusal(String reason, String detail, long bytes) {
+        var size = new ByteSize.Argument(bytes);
+        return switch (reason) {
+            case "slow" -> problem(TreeMessage.PAUSE_TOO_LONG, budget.toMillis() / 1000.0, size);
+            case "space" -> problem(TreeMessage.PAUSE_NO_SPACE, size);
+            case "groups" -> problem(TreeMessage.PAUSE_NO_GROUPS);
+            case "guard" -> problem(TreeMessage.PAUSE_NO_GUARD);
+            case "busy" -> problem(TreeMessage.PAUSE_BUSY);
+            case "tool" -> problem(TreeMessage.PAUSE_TOOL_MISSING, CommandResult.printable(detail));
+            default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(detail));
+        };
+    }
+
+    private Problem problem(TreeMessage message, Object... more) {
+        return new Problem(
+                ExitCode.FAILED,
+                message,
+                Stream.concat(Stream.of(host.name()), Stream.of(more)).toArray());
+    }
+
+    private static String seconds(Duration time) {
+        // For timeout, zero means no limit.
+        return BigDecimal.valueOf(Math.max(1, time.toMillis()), 3).toPlainString();
+    }
+
+    /** Frees the staged data. */
+    @Override
+    public void close() {
+        toHost.end();
+        Optional.ofNullable(running).ifPresent(Background::close);
+    }
+}

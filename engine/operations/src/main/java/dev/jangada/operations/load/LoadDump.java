@@ -1,0 +1,176 @@
+package dev.jangada.operations.load;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.Transfer;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.exec.DumpFormat;
+import dev.jangada.volumes.exec.WorkloadName;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.StoredDump;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeContent;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Loads a stored database dump into a running server. Planning changes nothing. */
+public final class LoadDump implements AutoCloseable {
+
+    private final LiveSource target;
+    private final VolumeBackup backup;
+    private final VolumeContent content;
+    private final StoredDump dump;
+    private final Optional<RepositoryLock> lock;
+    private final DumpFormat format;
+    private final Container container;
+    private final long plainBytes;
+
+    /**
+     * Where a dump goes.
+     *
+     * @param namespace empty for the one that it is from
+     * @param pod empty for the one that it is from, or another of its Deployment
+     */
+    public record Destination(SourceName.Live cluster, Optional<String> namespace, Optional<String> pod) {}
+
+    /**
+     * Finds the Pod, checks its login, and reads the whole dump once, so that damage shows before a database is dropped.
+     *
+     * @throws Problem if the dump cannot be loaded
+     */
+    public LoadDump(Cluster cluster, SourceVolumes volumes, VolumeBackup backup, Destination to) {
+        if (backup.dumps() == 0) {
+            throw new Problem(
+                    ExitCode.USAGE,
+                    LoadMessage.LOAD_NOT_A_DUMP,
+                    backup.name().toString(),
+                    cluster.hints().command("jangada", "volumes", "list"));
+        }
+        this.backup = backup;
+        this.content = volumes.store().content(backup);
+        this.dump = volumes.store().record(backup).dumps().getFirst();
+        this.target = cluster.sources().openLive(to.cluster());
+        Optional<RepositoryLock> taken = Optional.empty();
+        try {
+            taken = content.repository().lockForReading();
+            this.format = read(DumpFormat::of)
+                    .orElseThrow(() -> new Problem(
+                            ExitCode.USAGE,
+                            LoadMessage.LOAD_UNKNOWN_FORMAT,
+                            backup.name().toString(),
+                            cluster.hints()
+                                    .command(
+                                            "jangada",
+                                            "volumes",
+                                            "cat",
+                                            backup.name().toString(),
+                                            "--from",
+                                            volumes.sourceOf(backup).toString())));
+            this.container = findContainer(to);
+            format.check(PodExec.of(target), container);
+            this.plainBytes = read(in -> in.transferTo(OutputStream.nullOutputStream()));
+        } catch (RuntimeException e) {
+            taken.ifPresent(RepositoryLock::close);
+            target.close();
+            throw e;
+        }
+        this.lock = taken;
+    }
+
+    private Container findContainer(Destination to) {
+        String namespace = to.namespace().orElse(backup.name().namespace());
+        String wanted = to.pod().orElse(dump.pod());
+        // The Pods of other workloads may be shards, and keep their names.
+        boolean takesReplica = to.pod().isEmpty() && backup.name().name().endsWith(".deployment");
+        var pods = new ArrayList<ObjectNode>();
+        new VolumeApi(target).list(VolumeApi.POD, VolumeApi.in(namespace), pod -> {
+            if (Pods.isRunning(pod)
+                    && (VolumeApi.name(pod).equals(wanted)
+                            || (takesReplica
+                                    && WorkloadName.ofController(pod)
+                                            .equals(backup.name().name())))) {
+                pods.add(pod);
+            }
+        });
+        ObjectNode pod = pods.stream()
+                .min(Comparator.comparing(found -> !VolumeApi.name(found).equals(wanted)))
+                .orElseThrow(() -> new Problem(ExitCode.FAILED, LoadMessage.LOAD_NO_POD, namespace, wanted));
+        JsonNode chosen = pod.at("/spec/containers")
+                .valueStream()
+                .min(Comparator.comparing((JsonNode each) -> Database.ofImage(Pods.imageName(each))
+                                .filter(found -> found.kind() == format.kind())
+                                .isEmpty())
+                        .thenComparing(each -> !each.path("name").asText().equals(dump.container())))
+                .orElseThrow();
+        return new Container(namespace, VolumeApi.name(pod), chosen.path("name").asText());
+    }
+
+    public VolumeBackup backup() {
+        return backup;
+    }
+
+    /** The name of the database product. */
+    public String product() {
+        return format.kind().title();
+    }
+
+    public Container container() {
+        return container;
+    }
+
+    /** The context of the target. */
+    public String cluster() {
+        return target.provenance().context().orElse("");
+    }
+
+    /**
+     * Replaces the databases that are in the dump.
+     *
+     * @throws Problem if that fails
+     */
+    public void run(Transfer.Progress progress) {
+        // A client may have connected while the user read the plan.
+        format.check(PodExec.of(target), container);
+        var _ = read(in -> {
+            format.load(PodExec.of(target), container, in, plainBytes, sent -> progress.report(sent, plainBytes));
+            return true;
+        });
+    }
+
+    private interface Reader<T> {
+        T read(InputStream plain) throws IOException;
+    }
+
+    private <T> T read(Reader<T> reader) {
+        try (InputStream in = DumpFormat.plain(content.files().read(dump.file()))) {
+            return reader.read(in);
+        } catch (IOException e) {
+            throw new Problem(
+                    e,
+                    ExitCode.CORRUPT,
+                    LoadMessage.LOAD_UNREADABLE,
+                    backup.name().toString(),
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.ifPresent(RepositoryLock::close);
+        target.close();
+    }
+}

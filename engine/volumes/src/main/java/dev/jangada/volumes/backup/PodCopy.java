@@ -1,0 +1,361 @@
+package dev.jangada.volumes.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
+import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.exec.DatabaseContainer;
+import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseRules;
+import dev.jangada.volumes.plan.LiveDatabase;
+import dev.jangada.volumes.plan.VolumePlan.Copy;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRun.Missing;
+import dev.jangada.volumes.store.VolumeRun.Stored;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Backs up the volumes to which one Pod writes, or a single other volume. If they keep changing, it pauses the Pod; if that is not possible,
+ * it uses the method of their database. See {@code docs/design/pause.md}.
+ */
+final class PodCopy {
+
+    private final RunContext run;
+    private final Set<VolumeName> dumped;
+    private final Map<VolumeName, Stored> stored;
+    private final Map<VolumeName, Missing> gaps;
+    private final PodPause pause;
+
+    /** The volumes that have not failed. */
+    private final List<VolumeCopy> copies;
+
+    /** The volumes that a pause or a backup mode has made consistent. */
+    private final Map<VolumeCopy, Consistency> protectedBy = new HashMap<>();
+
+    /** The volumes that were written lately; known only if there are several. */
+    private final Set<VolumeCopy> changing = new HashSet<>();
+
+    private Duration snapshotTime = Duration.ZERO;
+    private Optional<LocalizedMessage> pauseObstacle = Optional.empty();
+
+    /**
+     * Does nothing yet.
+     *
+     * @param dumped the PVCs whose data is in a dump of this run
+     * @param stored receives the volumes and dumps
+     * @param gaps receives the failures
+     */
+    PodCopy(
+            RunContext run,
+            List<Copy> planned,
+            Set<VolumeName> dumped,
+            Map<VolumeName, Stored> stored,
+            Map<VolumeName, Missing> gaps) {
+        this.run = run;
+        this.dumped = dumped;
+        this.stored = stored;
+        this.gaps = gaps;
+        this.pause = new PodPause(run);
+        // Snapshots last, because reading files can take hours.
+        this.copies = planned.stream()
+                .sorted(Comparator.comparing(copy -> copy.snapshotClass().isPresent()))
+                .map(copy -> new VolumeCopy(run, copy))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    void run() {
+        try {
+            forEach(this::begin);
+            if (copies.size() > 1) {
+                copies.stream().filter(VolumeCopy::isChanging).forEach(changing::add);
+            }
+            pauseIfNeeded();
+            forEach(this::readSnapshot);
+            // A snapshot that could not be mounted has left a live copy.
+            pauseIfNeeded();
+            useOwnMethods();
+            Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::judge));
+            forEach(copy -> store(copy, Objects.requireNonNull(verdicts.get(copy))));
+        } finally {
+            copies.forEach(VolumeCopy::close);
+        }
+    }
+
+    /** Does a step for each volume. One for which it fails becomes a gap. */
+    private void forEach(Consumer<VolumeCopy> step) {
+        for (VolumeCopy copy : List.copyOf(copies)) {
+            try {
+                step.accept(copy);
+            } catch (RuntimeException failure) {
+                VolumeName name = copy.planned().name();
+                copies.remove(copy);
+                copy.close();
+                copy.warnings().forEach(warning -> run.listener().warn(VolumeRemarks.about(name, warning)));
+                gaps.put(name, new Missing(name, Remark.of(unlessInterrupted(failure))));
+                run.listener().finished(name);
+            }
+        }
+    }
+
+    private static Problem unlessInterrupted(RuntimeException failure) {
+        if (!(failure instanceof Problem problem)) {
+            throw failure;
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("interrupted while backing up a volume");
+        }
+        return problem;
+    }
+
+    private void begin(VolumeCopy copy) {
+        run.listener().progress(copy.planned().name(), 0, 0);
+        copy.begin();
+        if (copy.hasSnapshot()) {
+            snapshotTime = Collections.max(List.of(
+                    snapshotTime,
+                    Duration.between(copy.start().time(), run.clock().instant())));
+        }
+    }
+
+    private void readSnapshot(VolumeCopy copy) {
+        if (copy.hasSnapshot()) {
+            copy.readSnapshot();
+            if (!copy.reading().isSnapshot()) {
+                protectedBy.remove(copy);
+            }
+        }
+    }
+
+    /** Pauses at most once. */
+    private void pauseIfNeeded() {
+        boolean areApart = changing.size() > 1 && changing.stream().anyMatch(VolumeCopy::hasSnapshot);
+        if (pause.length().isPositive()
+                || pauseObstacle.isPresent()
+                || !(areApart || copies.stream().anyMatch(this::isLive))) {
+            return;
+        }
+        if (run.options().pause().maxPause().isEmpty()) {
+            pauseObstacle = Optional.of(LocalizedMessage.of(PauseMessage.PAUSE_OFF));
+            return;
+        }
+        // A device cannot be staged, and a snapshot that has been read is not read again.
+        List<VolumeCopy> pausable = copies.stream()
+                .filter(copy -> copy.hasSnapshot()
+                        || !(copy.reading().isSnapshot()
+                                || copy.reading().path().isBlock()))
+                .toList();
+        try {
+            pause.run(
+                            pausable,
+                            pausable.stream()
+                                    .filter(copy -> database(copy).isPresent())
+                                    .toList(),
+                            snapshotTime)
+                    .forEach(copy -> protectedBy.put(copy, Consistency.PAUSED));
+        } catch (Problem problem) {
+            pauseObstacle = Optional.of(unlessInterrupted(problem).localized());
+        }
+    }
+
+    private boolean isLive(VolumeCopy copy) {
+        if (protectedBy.containsKey(copy)
+                || copy.hasSnapshot()
+                || copy.reading().isSnapshot()) {
+            return false;
+        }
+        CapturedTree tree = copy.reading().tree();
+        // A database can write through mapped memory, which leaves the times of a recently written file unchanged.
+        return !tree.changed().isEmpty()
+                || (!tree.databaseFiles().isEmpty()
+                        && tree.youngBytes() > 0
+                        && (copy.start().users().stream()
+                                        .anyMatch(pod -> !Pods.node(pod).isEmpty())
+                                || isUsedNow(copy)));
+    }
+
+    private static boolean isUsedNow(VolumeCopy copy) {
+        try {
+            return copy.users().stream().anyMatch(Pods::isRunning);
+        } catch (Problem unknown) {
+            return true;
+        }
+    }
+
+    private static Optional<DatabaseFile> databaseFile(VolumeCopy copy) {
+        if (copy.hasSnapshot()) {
+            return Optional.empty();
+        }
+        CapturedTree tree = copy.reading().tree();
+        return tree.changedDatabase().or(() -> tree.databaseFiles().stream().findFirst());
+    }
+
+    private static Optional<Database> database(VolumeCopy copy) {
+        return databaseFile(copy).map(Database::of).or(copy.planned()::databaseByImage);
+    }
+
+    /** Whether the copy has files of a database that are from different times. */
+    private boolean isTorn(VolumeCopy copy) {
+        if (isSplit(copy)) {
+            return true;
+        }
+        CapturedTree tree = copy.reading().tree();
+        return isLive(copy)
+                && !tree.changed().isEmpty()
+                && (tree.databaseFiles().isEmpty()
+                        ? database(copy).isPresent()
+                        : tree.changedDatabase().isPresent());
+    }
+
+    /** Whether its database has its log or more data in another volume, and the two are not from one instant. */
+    private boolean isSplit(VolumeCopy copy) {
+        Optional<DatabaseKind> kind = databaseFile(copy)
+                .map(Database::of)
+                .filter(Database::hasOwnMethod)
+                .map(Database::kind);
+        List<VolumeCopy> parts = copies.stream()
+                .filter(part -> kind.isPresent()
+                        && changing.contains(part)
+                        && databaseFile(part).map(DatabaseFile::kind).equals(kind))
+                .toList();
+        return parts.size() > 1
+                && parts.contains(copy)
+                && !protectedBy.keySet().containsAll(parts)
+                && parts.stream()
+                        .anyMatch(part -> part.reading().isSnapshot()
+                                || protectedBy.containsKey(part)
+                                || !part.reading().tree().changed().isEmpty());
+    }
+
+    private boolean needsMethod(VolumeCopy copy) {
+        return isTorn(copy)
+                && !dumped.contains(copy.planned().name())
+                && !Database.acceptsLive(copy.planned().claim().tree());
+    }
+
+    private void useOwnMethods() {
+        var tried = new HashSet<Container>();
+        for (VolumeCopy copy : copies) {
+            if (run.options().databaseCommands() && needsMethod(copy)) {
+                try {
+                    server(copy).filter(server -> tried.add(server.container())).ifPresent(this::useMethod);
+                } catch (Problem problem) {
+                    copy.warn(unlessInterrupted(problem).localized());
+                }
+            }
+        }
+    }
+
+    /** The container that runs the database of a volume, if Jangada has a method for it. */
+    private static Optional<DatabaseContainer> server(VolumeCopy copy) {
+        KubeObject claim = copy.planned().claim();
+        List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
+        return database(copy)
+                .filter(database -> database.hasOwnMethod() && writers.size() == 1)
+                .flatMap(database -> {
+                    KubeObject pod = KubeObject.of(writers.getFirst());
+                    return writers.getFirst()
+                            .at("/spec/containers")
+                            .valueStream()
+                            .filter(container -> Pods.mayWrite(writers.getFirst(), container, claim.name()))
+                            .min(Comparator.comparing(container ->
+                                    !Database.ofImage(Pods.imageName(container)).equals(Optional.of(database))))
+                            .map(container -> new DatabaseContainer(
+                                    database,
+                                    pod,
+                                    new Container(
+                                            pod.namespace(),
+                                            pod.name(),
+                                            container.path("name").asText())));
+                });
+    }
+
+    private void useMethod(DatabaseContainer server) {
+        if (server.database().kind() == DatabaseKind.POSTGRESQL) {
+            new PostgresCopy(
+                            run,
+                            server,
+                            copies.stream()
+                                    .collect(Collectors.toMap(
+                                            copy -> copy.planned().name().name(), copy -> copy)))
+                    .read()
+                    .forEach(copy -> protectedBy.put(copy, Consistency.BACKUP_MODE));
+            return;
+        }
+        var name = new VolumeName(server.pod().namespace(), server.dumpName());
+        // The user's own command may have this name, and its failure must stay visible.
+        if (!stored.containsKey(name)
+                && !gaps.containsKey(name)
+                && !(run.options().hooks() && DatabaseDump.isIn(server.pod()))) {
+            stored.put(
+                    name,
+                    new DumpCopy(
+                                    run,
+                                    name,
+                                    server.fileName(),
+                                    Optional.of(server.database().product()))
+                            .store(() -> server.dump(run.api().live()))
+                            .stored());
+            copies.stream()
+                    .filter(copy -> database(copy).equals(Optional.of(server.database())))
+                    .forEach(copy -> dumped.add(copy.planned().name()));
+        }
+    }
+
+    private Verdict judge(VolumeCopy copy) {
+        Consistency consistency = isLive(copy) || isSplit(copy)
+                ? Consistency.LIVE
+                : protectedBy.getOrDefault(
+                        copy, copy.reading().isSnapshot() ? Consistency.SNAPSHOT : Consistency.UNCHANGED);
+        Optional<Database> database = database(copy);
+        KubeObject claim = copy.planned().claim();
+        if (consistency == Consistency.LIVE
+                && !dumped.contains(copy.planned().name())
+                && !Database.acceptsLive(claim.tree())) {
+            // Without an obstacle, the Pod was paused for its other volumes.
+            LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
+            if (database.isPresent()) {
+                LiveDatabase.warnings(
+                                database.get(),
+                                claim,
+                                copy.start().users().stream()
+                                        .map(KubeObject::of)
+                                        .toList(),
+                                why)
+                        .forEach(copy::warn);
+            } else if (!(why.message() instanceof PauseMessage)) {
+                copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+            }
+        }
+        return new Verdict(consistency, pause.length(), database, needsMethod(copy));
+    }
+
+    private void store(VolumeCopy copy, Verdict verdict) {
+        VolumeName name = copy.planned().name();
+        VolumeCopy.Result result = copy.store(verdict);
+        stored.put(name, result.stored());
+        result.gap().ifPresent(reason -> gaps.put(name, new Missing(name, reason)));
+        run.listener().finished(name);
+    }
+}

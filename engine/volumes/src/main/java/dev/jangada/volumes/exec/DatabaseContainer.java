@@ -1,0 +1,85 @@
+package dev.jangada.volumes.exec;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.hosts.HostScript;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.problem.Problem;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The container in which a database runs, with the programs and the login that Jangada's own commands need. */
+public record DatabaseContainer(Database database, KubeObject pod, Container container) {
+
+    private static final String SCRIPT_TEXT =
+            HostScript.text(DatabaseContainer.class, "database.sh").replaceAll("(?m)^ *#.*\n", "");
+
+    /** The command line for an action of {@code database.sh}. */
+    static List<String> command(String... arguments) {
+        return Stream.concat(Stream.of("sh", "-c", SCRIPT_TEXT, "database.sh"), Stream.of(arguments))
+                .toList();
+    }
+
+    /** The name of its dump. The Pods of a StatefulSet or an operator may be shards, and keep their names. */
+    public String dumpName() {
+        String workload = WorkloadName.ofController(pod.tree());
+        return workload.endsWith(".deployment") ? workload : WorkloadName.ofPod(pod.name());
+    }
+
+    /** The name of the dump's file. */
+    public String fileName() {
+        return database.kind() == DatabaseKind.MONGODB ? "dump.archive" : "dump.sql";
+    }
+
+    /**
+     * Starts the built-in dump of MySQL, MariaDB or MongoDB.
+     *
+     * @throws Problem if it cannot be started
+     */
+    public DumpStream dump(LiveSource cluster) {
+        return DumpStream.start(
+                PodExec.of(cluster),
+                container,
+                command(database.kind() == DatabaseKind.MONGODB ? "mongo-dump" : "mysql-dump"));
+    }
+
+    /**
+     * A path in a PVC.
+     *
+     * @param path relative to the root of the volume
+     */
+    public record ClaimPath(String claim, String path) {
+
+        /** An entry of this directory. */
+        public String resolve(String name) {
+            return path.isEmpty() ? name : path + "/" + name;
+        }
+    }
+
+    /** Where an absolute path of the container is stored; empty if that is not in a PVC. */
+    Optional<ClaimPath> locate(String path) {
+        List<String> names = StoredTree.names(path);
+        return AnnotatedPod.of(pod)
+                .mounts()
+                .filter(mount -> mount.container().equals(container.name())
+                        && Collections.indexOfSubList(names, StoredTree.names(mount.path())) == 0)
+                .max(Comparator.comparingInt(
+                        mount -> StoredTree.names(mount.path()).size()))
+                .flatMap(mount -> mount.claim()
+                        .map(claim -> new ClaimPath(
+                                claim,
+                                Stream.concat(
+                                                StoredTree.names(mount.subPath()).stream(),
+                                                names.stream()
+                                                        .skip(StoredTree.names(mount.path())
+                                                                .size()))
+                                        .collect(Collectors.joining("/")))));
+    }
+}

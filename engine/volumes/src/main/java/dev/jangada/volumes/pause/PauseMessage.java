@@ -1,0 +1,17 @@
+package dev.jangada.volumes.pause;
+
+import dev.jangada.problem.Message;
+
+/** Why a Pod is not paused. */
+public enum PauseMessage implements Message {
+    NOT_PAUSED,
+    PAUSE_OFF,
+    PAUSE_WITHOUT_WRITER,
+    PAUSE_SEVERAL_WRITERS,
+    PAUSE_OPTED_OUT,
+    PAUSE_SYSTEM_POD,
+    PAUSE_POD_STARTING,
+    PAUSE_HAS_HOOKS,
+    PAUSE_STRICT_PROBE,
+    PAUSE_LEFT_OUT
+}

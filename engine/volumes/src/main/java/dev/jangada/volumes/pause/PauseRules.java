@@ -1,0 +1,161 @@
+package dev.jangada.volumes.pause;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.files.UserText;
+import dev.jangada.filetree.remote.Pause;
+import dev.jangada.hosts.HostScript;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.OnOff;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the Pod that writes to a PVC may be paused. The rules are in {@code docs/design/pause.md}.
+ *
+ * @param maxPause empty if the settings do not allow pauses
+ */
+public record PauseRules(Optional<Duration> maxPause) {
+
+    /** Allows no pause. */
+    public static final PauseRules OFF = new PauseRules(Optional.empty());
+
+    private static final String OPT_OUT_ANNOTATION = "jangada.dev/pause";
+
+    /** A shorter pause ends before its commands have started. */
+    private static final Duration MIN_BUDGET = Duration.ofMillis(250);
+
+    private static final Pattern SYSTEM_NAMESPACE = Pattern.compile(
+            "kube-system|rook-ceph|longhorn-system|openebs|piraeus-datastore|portworx|(calico|tigera|cilium|metallb)(-.*)?");
+
+    /** Servers that others depend on, and that can run without privileges. etcd elects a new leader after one second. */
+    private static final Pattern SYSTEM_IMAGE = Pattern.compile(
+            "jangada|etcd|kine|kube-apiserver|k3s|k0s|coredns|ceph|minio|seaweedfs|garage|versitygw|rest-server|.*(nfs|ganesha|gluster|samba).*");
+
+    /**
+     * A Pod that may be paused.
+     *
+     * @param budget for how long
+     */
+    public record Target(JsonNode pod, Pause.Groups groups, Duration budget) {}
+
+    /** The Pods among the users of a PVC that can write to it. */
+    public static <T extends JsonNode> List<T> writers(JsonNode claim, List<T> users) {
+        return users.stream()
+                .filter(pod -> Pods.mayWrite(pod, VolumeApi.name(claim)))
+                .toList();
+    }
+
+    /** Why the writer of a PVC is not paused; empty if it can be. */
+    public Optional<LocalizedMessage> obstacle(JsonNode claim, List<? extends JsonNode> users, boolean hasHooks) {
+        try {
+            var _ = target(claim, users, hasHooks);
+            return Optional.empty();
+        } catch (Problem refused) {
+            return Optional.of(refused.localized());
+        }
+    }
+
+    /**
+     * The Pod to pause for a PVC.
+     *
+     * @param hasHooks whether hooks run around the read. What a pre hook has prepared would be gone during the pause
+     * @throws Problem if there is none that may be paused
+     */
+    public Target target(JsonNode claim, List<? extends JsonNode> users, boolean hasHooks) {
+        Duration limit = maxPause.orElseThrow(() -> refusal(PauseMessage.PAUSE_OFF));
+        List<? extends JsonNode> writers = writers(claim, users);
+        if (writers.size() != 1) {
+            throw writers.isEmpty()
+                    ? refusal(PauseMessage.PAUSE_WITHOUT_WRITER)
+                    : refusal(
+                            PauseMessage.PAUSE_SEVERAL_WRITERS,
+                            writers.stream().limit(3).map(VolumeApi::name).collect(Collectors.joining(", ")));
+        }
+        JsonNode pod = writers.getFirst();
+        String name = VolumeApi.name(pod);
+        requireNoOptOut("PVC", claim);
+        requireNoOptOut("Pod", pod);
+        if (isSystem(pod)) {
+            throw refusal(PauseMessage.PAUSE_SYSTEM_POD, name);
+        }
+        if (hasHooks) {
+            throw refusal(PauseMessage.PAUSE_HAS_HOOKS, name);
+        }
+        List<JsonNode> running = Stream.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+                .flatMap(field -> pod.path("status").path(field).valueStream())
+                .filter(status -> status.path("state").has("running"))
+                .toList();
+        List<String> ids = running.stream()
+                .map(status -> status.path("containerID").asText().replaceFirst(".*://", ""))
+                .toList();
+        if (!Pods.isRunning(pod)
+                || ids.isEmpty()
+                || !ids.stream().allMatch(id -> id.matches("[0-9a-f]{12,}"))
+                || running.stream().anyMatch(status -> !status.path("started").asBoolean(true))) {
+            throw refusal(PauseMessage.PAUSE_POD_STARTING, name);
+        }
+        Duration budget = Pods.containers(pod)
+                .flatMap(container -> Stream.of(container.path("livenessProbe"), container.path("readinessProbe")))
+                .filter(JsonNode::isObject)
+                .map(PauseRules::toleratedBy)
+                .reduce(limit, (one, other) -> Collections.min(List.of(one, other)));
+        if (budget.compareTo(MIN_BUDGET) < 0) {
+            throw refusal(PauseMessage.PAUSE_STRICT_PROBE, name);
+        }
+        // The cgroupfs driver names the group podUID, and systemd kubepods-QOS-podUID.slice with underscores in the
+        // UID.
+        String uid = VolumeApi.uid(pod).replaceAll("[^0-9a-f]", "[-_]");
+        return new Target(pod, new Pause.Groups("[a-z-]*pod" + uid + "([.]slice)?", ids), budget);
+    }
+
+    /** Half of the time in which a probe would reach its threshold. A command may fail at once in a frozen container, without a timeout. */
+    private static Duration toleratedBy(JsonNode probe) {
+        long between = (probe.path("failureThreshold").asLong(3) - 1)
+                * probe.path("periodSeconds").asLong(10);
+        return Duration.ofSeconds(between
+                        + (probe.has("exec") ? 0 : probe.path("timeoutSeconds").asLong(1)))
+                .dividedBy(2);
+    }
+
+    /** Any value but "true" opts out, so that a misspelled one does no harm. */
+    private static void requireNoOptOut(String kind, JsonNode object) {
+        String value = UserText.trimmed(VolumeApi.annotation(object, OPT_OUT_ANNOTATION));
+        if (!value.isEmpty() && !OnOff.parse(value).orElse(false)) {
+            throw refusal(PauseMessage.PAUSE_OPTED_OUT, kind, VolumeApi.name(object), OPT_OUT_ANNOTATION);
+        }
+    }
+
+    private static boolean isSystem(JsonNode pod) {
+        JsonNode spec = pod.path("spec");
+        return SYSTEM_NAMESPACE.matcher(VolumeApi.namespace(pod)).matches()
+                || spec.path("priorityClassName").asText().startsWith("system-")
+                || spec.path("hostNetwork").asBoolean()
+                || spec.path("hostPID").asBoolean()
+                || !VolumeApi.annotation(pod, "kubernetes.io/config.mirror").isEmpty()
+                || pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
+                || VolumeApi.label(pod, "app.kubernetes.io/name").equals("jangada")
+                || VolumeApi.name(pod).equals(HostScript.MACHINE)
+                || Pods.containers(pod)
+                        .anyMatch(container ->
+                                SYSTEM_IMAGE.matcher(Pods.imageName(container)).matches())
+                // An init container that has set a sysctl, as Elasticsearch has one, no longer runs.
+                || Stream.concat(
+                                spec.path("containers").valueStream(),
+                                spec.path("initContainers").valueStream().filter(init -> init.has("restartPolicy")))
+                        .anyMatch(container ->
+                                container.at("/securityContext/privileged").asBoolean());
+    }
+
+    private static Problem refusal(PauseMessage message, Object... arguments) {
+        return new Problem(ExitCode.REFUSED, message, arguments);
+    }
+}

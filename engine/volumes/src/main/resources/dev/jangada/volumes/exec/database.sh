@@ -1,0 +1,128 @@
+# shellcheck shell=sh
+# Runs in the container of a database, and logs in as its administrator with what the container has. See docs/design/pause.md.
+# Passwords are never arguments. Arguments: ACTION [BYTES [OPTION]]. The exit code 90 means that nothing was changed.
+set -u
+
+refuse() {
+  echo "$1" >&2
+  exit 90
+}
+
+# Prints the first of some variables that is set, or the file that it names with the suffix _FILE.
+first_of() {
+  for name; do
+    eval "value=\${$name-} file=\${${name}_FILE-}"
+    if [ -n "$file" ] && [ -r "$file" ]; then value=$(cat "$file"); fi
+    if [ -n "$value" ]; then
+      printf %s "$value"
+      return
+    fi
+  done
+}
+
+program() {
+  for name; do command -v "$name" && return; done
+  refuse "The container has no $1."
+}
+
+ask_postgres() {
+  psql -X -w -qAt -d postgres -c "$1" </dev/null
+}
+
+try_postgres() {
+  PGUSER=$1 PGPASSWORD=$2
+  export PGUSER PGPASSWORD
+  answer=$(ask_postgres 'SELECT rolsuper FROM pg_roles WHERE rolname = current_user' 2>&1) && [ "$answer" = t ]
+}
+
+try_postgres_users() {
+  try_postgres "${user:-postgres}" "$password" || try_postgres postgres "$(first_of POSTGRES_POSTGRES_PASSWORD POSTGRESQL_POSTGRES_PASSWORD)"
+}
+
+log_in_to_postgres() {
+  program psql >/dev/null
+  user=$(first_of POSTGRES_USER POSTGRESQL_USERNAME POSTGRESQL_USER PGUSER)
+  password=$(first_of POSTGRES_PASSWORD POSTGRESQL_PASSWORD PGPASSWORD)
+  export PGAPPNAME=jangada PGCONNECT_TIMEOUT=20 PGPORT="${PGPORT:-${POSTGRESQL_PORT_NUMBER:-5432}}"
+  # PGHOST may name a Service that leads to another replica.
+  case ${PGHOST-} in /*) ;; *) unset PGHOST ;; esac
+  try_postgres_users && return
+  first_answer=$answer
+  export PGHOST=127.0.0.1
+  try_postgres_users || refuse "No login as a superuser: $first_answer"
+}
+
+log_in_to_mysql() {
+  client=$(program mariadb mysql) || exit
+  current=$(cat /etc/mysql/mysql-users-secret/root 2>/dev/null)
+  # These may name a Service that leads to another replica.
+  unset MYSQL_HOST MARIADB_HOST
+  for MYSQL_PWD in "$(first_of MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD)" "$current" ''; do
+    export MYSQL_PWD
+    answer=$("$client" -u root -e 'SELECT 1' 2>&1 </dev/null) && return
+  done
+  refuse "No login as root: $answer"
+}
+
+# Runs mongodump or mongorestore, which read the password from a file. Their log is shown only after a failure.
+run_mongo() {
+  user=$(first_of MONGO_INITDB_ROOT_USERNAME MONGODB_ROOT_USER)
+  password=$(first_of MONGO_INITDB_ROOT_PASSWORD MONGODB_ROOT_PASSWORD | sed "s/'/''/g")
+  [ -z "$password" ] || set -- "$@" --username="${user:-root}" --authenticationDatabase=admin --config=/dev/fd/4
+  { log=$("$@" --port="${MONGODB_PORT_NUMBER:-27017}" --archive 2>&1 >&3); } 3>&1 4<<END
+password: '$password'
+END
+}
+
+mongo_failed() {
+  printf '%s\n' "$log" | tail -n 2 >&2
+  exit 1
+}
+
+case $1 in
+  postgres-session)
+    log_in_to_postgres
+    cd "$(ask_postgres 'SHOW data_directory')" || exit
+    for directory in . pg_wal pg_tblspc/*; do (cd "$directory" 2>/dev/null && pwd -P); done
+    cd pg_wal && exec psql -X -w -qAt -d postgres --set=ON_ERROR_STOP=1
+    ;;
+  postgres-check)
+    log_in_to_postgres
+    [ "$(ask_postgres 'SELECT pg_is_in_recovery()')" = f ] || refuse 'This server is a standby. Choose the Pod of the primary.'
+    clients=$(ask_postgres "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()")
+    [ "$clients" = 0 ] || refuse "Other clients are connected ($clients). Stop them, because their databases cannot be dropped."
+    ;;
+  postgres-load)
+    log_in_to_postgres
+    # The role that logs in can neither be dropped nor created again. Every other error ends the load.
+    # shellcheck disable=SC2016 # The dollar signs are SQL's quotes.
+    head -c "$2" | LC_ALL=C sed '1,/^\\connect/{
+      /^DROP ROLE /d
+      s/^CREATE ROLE .*;$/DO $jangada$ BEGIN & EXCEPTION WHEN duplicate_object THEN NULL; END $jangada$;/
+    }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
+    ;;
+  mysql-dump)
+    log_in_to_mysql
+    dump=$(program mariadb-dump mysqldump) || exit
+    set -- -u root --all-databases --single-transaction --routines --events --hex-blob --flush-privileges
+    ! "$dump" --help | grep -q set-gtid-purged || set -- "$@" --set-gtid-purged=OFF
+    exec "$dump" "$@"
+    ;;
+  mysql-check) log_in_to_mysql ;;
+  mysql-load)
+    log_in_to_mysql
+    head -c "$2" | "$client" -u root >/dev/null
+    ;;
+  mongo-dump)
+    program mongodump >/dev/null
+    # Only a replica set has an oplog. A single server has no transactions either. That is noticed before anything is printed.
+    run_mongo mongodump --oplog && exit
+    case $log in *'error getting oplog start'* | *'error finding oplog'*) run_mongo mongodump && exit ;; esac
+    mongo_failed
+    ;;
+  mongo-check) program mongorestore >/dev/null ;;
+  mongo-load)
+    head -c "$2" | { run_mongo mongorestore --drop --stopOnError ${3:+"$3"} || mongo_failed; }
+    ;;
+  *) exit 2 ;;
+esac
