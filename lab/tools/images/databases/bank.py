@@ -1,5 +1,6 @@
 """The clients of the bank. "transfer" runs until its first error; "check" prints the sum, and twice the number of transfers."""
 
+import contextlib
 import os
 import random
 import socket
@@ -77,14 +78,23 @@ class MongoDb:
     """A replica set of one member, because a single server has no transactions."""
 
     def __init__(self) -> None:
-        self.client = import_module("pymongo").MongoClient("mongodb://%2Fsockets%2Fmongodb.sock", directConnection=True, retryWrites=False, journal=True)
-        self.bank = self.client.bank
-        if not self.client.admin.command("hello").get("setName") and not self.client.local.system.replset.find_one():
-            self.client.admin.command("replSetInitiate", {"_id": "bank", "members": [{"_id": 0, "host": "127.0.0.1:27017"}]})
+        pymongo = import_module("pymongo")
+        address = "mongodb://%2Fsockets%2Fmongodb.sock/?directConnection=true&journal=true"
+        password = Path(os.environ["MONGO_INITDB_ROOT_PASSWORD_FILE"]).read_text()
+        admin = pymongo.MongoClient(address).admin
+        is_new = False
+        # Only a new server accepts this without a login.
+        with contextlib.suppress(pymongo.errors.OperationFailure):
+            admin.command("replSetInitiate", {"_id": "bank", "members": [{"_id": 0, "host": "127.0.0.1:27017"}]})
+            is_new = True
         deadline = time.monotonic() + 60
-        while not self.client.admin.command("hello")["isWritablePrimary"]:
+        while not admin.command("hello")["isWritablePrimary"]:
             assert time.monotonic() < deadline
             time.sleep(0.2)
+        if is_new:
+            admin.command("createUser", "chief", pwd=password, roles=["root"])
+        self.client = pymongo.MongoClient(address, username="chief", password=password)
+        self.bank = self.client.bank
 
     def open(self) -> None:
         if not self.bank.accounts.find_one():

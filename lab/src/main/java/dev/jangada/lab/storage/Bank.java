@@ -19,7 +19,7 @@ public enum Bank {
     VALKEY,
     SQLITE;
 
-    /** The password of PostgreSQL and MariaDB. */
+    /** The password of PostgreSQL, MariaDB and MongoDB. */
     public static final String PASSWORD = "a-senha-do-banco";
 
     private static final long SUM = 20_000_000;

@@ -19,6 +19,8 @@ spec:
         - {name: DATABASE, value: "${name}"}
         - {name: POSTGRES_PASSWORD, value: "${password}"}
         - {name: MARIADB_ROOT_PASSWORD_FILE, value: /secret/password}
+        - {name: MONGO_INITDB_ROOT_PASSWORD_FILE, value: /secret/password}
+        - {name: MONGO_INITDB_ROOT_USERNAME, value: chief}
       volumeMounts:
         - {name: sockets, mountPath: /sockets, subPath: "${namespace}"}
         - {name: secret, mountPath: /secret}

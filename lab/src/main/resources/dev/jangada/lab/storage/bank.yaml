@@ -24,6 +24,8 @@ spec:
             - {name: DATABASE, value: "${name}"}
             - {name: POSTGRES_PASSWORD, value: "${password}"}
             - {name: MARIADB_ROOT_PASSWORD_FILE, value: /secret/password}
+            - {name: MONGO_INITDB_ROOT_PASSWORD_FILE, value: /secret/password}
+            - {name: MONGO_INITDB_ROOT_USERNAME, value: chief}
             - {name: PGHOST, value: /sockets}
             - {name: MYSQL_UNIX_PORT, value: /sockets/mariadb.sock}
             - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

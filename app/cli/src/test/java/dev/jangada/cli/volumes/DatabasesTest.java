@@ -1,5 +1,6 @@
 package dev.jangada.cli.volumes;
 
+import dev.jangada.lab.storage.Postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -95,7 +96,7 @@ final class DatabasesTest {
     }
 
     private Map<String, JsonNode> backup() {
-        return BackupFixture.json(trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--output=json"))
+        return BackupFixture.json(trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--volumes", "--output=json"))
                 .at("/volumes/stored")
                 .valueStream()
                 .collect(Collectors.toMap(stored -> stored.path("name").asText(), stored -> stored));
@@ -288,7 +289,7 @@ final class DatabasesTest {
         String frozen =
                 "grep -rqsxE 'FROZEN|1' --include=freezer.state --include=cgroup.freeze /sys/fs/cgroup/*/kubepods /sys/fs/cgroup/kubepods";
         String staged = "ls -l /proc/[0-9]*/fd 2>/dev/null | grep -q jangada-pause";
-        try (ChildJvm run = backups.start("backup", "create", "--no-etcd", "--no-hosts")) {
+        try (ChildJvm run = backups.start("backup", "create", "--no-etcd", "--no-hosts", "--volumes")) {
             node.shell("until " + frozen + "; do [ $((tries += 1)) -lt 10000 ]; sleep 0.01; done");
             run.kill();
         }
@@ -298,5 +299,39 @@ final class DatabasesTest {
                 () -> node.run("sh", "-c", frozen + " || " + staged).exit() != 0,
                 () -> new LabException("a Pod stays frozen, or its data staged"));
         assertThat(field(backup(), "consistency")).containsOnly("paused");
+    }
+
+    @Test
+    @Order(6)
+    void aStandbyIsCopiedInBackupMode() throws IOException {
+        
+        lab.apply("standby", """
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: standby}
+            spec:
+              terminationGracePeriodSeconds: 1
+              containers:
+                - name: server
+                  image: %s
+                  env: [{name: PGDATA, value: /data/pg}, {name: PGPASSWORD, value: %s}]
+                  command: [sh, -ec, "[ -d $PGDATA ] || pg_basebackup -h /sockets -D $PGDATA -R -c fast -C -S standby; exec postgres -k /tmp -c shared_buffers=1MB"]
+                  startupProbe: {exec: {command: [pg_isready]}, periodSeconds: 2, timeoutSeconds: 20, failureThreshold: 60}
+                  volumeMounts: [{name: data, mountPath: /data, subPath: below}, {name: sockets, mountPath: /sockets}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: sockets, hostPath: {path: /run/bank/bank}}]
+            """.formatted(Postgres.IMAGE, Bank.PASSWORD));
+        lab.awaitReady("standby", "standby");
+        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [standby]");
+        assertThat(field(backup(), "consistency")).containsExactly("backup-mode");
+
+        lab.deleteNamespace("standby");
+        lab.exec(BANK, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -c \"SELECT pg_drop_replication_slot('standby')\"");
+        new VolumeTrial(lab, "standby", backups).restore();
+
+        lab.awaitReady("standby", "standby");
+        assertThat(lab.exec("standby", "standby", "psql -qAt -c 'SELECT sum(balance), pg_is_in_recovery() FROM accounts'")).isEqualTo("20000000|t\n");
+        lab.deleteNamespace("standby");
     }
 }

@@ -110,7 +110,8 @@ enum SetupMessage implements Message {
     TESTING_JOBS,
     JOBS_FAILED,
     SHEET_KEEP_IMAGE,
-    CANNOT_PAUSE,
+    SENTENCES,
     PAUSE,
-    DATABASE_COMMANDS
+    DATABASE_COMMANDS,
+    UNPROTECTED
 }

@@ -1,5 +1,6 @@
 package dev.jangada.operations.setup;
 
+import java.util.LinkedHashMap;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -329,15 +330,12 @@ public final class SetupSummary {
 
     /** What to do about the databases that would not be protected. Lines after the first one are meant to be copied. */
     public List<LocalizedMessage> unprotectedDatabases() {
-        return volumes.survey().stream()
-                .flatMap(survey -> survey.unprotected(settings.volumes().databaseCommands()).entrySet().stream())
-                .map(volume -> volume.getValue().size() == 1
-                        ? volume.getValue().getFirst()
-                        : LocalizedMessage.of(
-                                SetupMessage.CANNOT_PAUSE,
-                                volume.getKey().toString(),
-                                volume.getValue().getFirst(),
-                                volume.getValue().getLast()))
+        var names = new LinkedHashMap<List<LocalizedMessage>, List<String>>();
+        volumes.survey().ifPresent(survey -> survey.unprotected(settings.volumes().databaseCommands())
+                .forEach((name, advice) -> names.computeIfAbsent(advice, _ -> new ArrayList<>()).add(name.toString())));
+        return names.entrySet().stream()
+                .map(group -> LocalizedMessage.of(SetupMessage.UNPROTECTED, abridged(group.getValue()),
+                        group.getKey().stream().reduce((one, next) -> LocalizedMessage.of(SetupMessage.SENTENCES, one, next)).orElseThrow()))
                 .toList();
     }
 

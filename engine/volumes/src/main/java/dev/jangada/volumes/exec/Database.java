@@ -124,12 +124,6 @@ public record Database(DatabaseKind kind, String command) {
                         AnnotationMessage.DATABASE_COPIED_LIVE, name, product(), annotations(claim, users));
     }
 
-    /** The same warning if the settings allow no pause, which is the simpler remedy. */
-    public LocalizedMessage notPaused(KubeObject claim) {
-        return LocalizedMessage.of(
-                AnnotationMessage.DATABASE_NOT_PAUSED, claim.namespace() + "/" + claim.name(), product());
-    }
-
     /** The annotations that ask for a dump of this database, one on each line. */
     private String annotations(KubeObject claim, List<KubeObject> users) {
         return users.stream()

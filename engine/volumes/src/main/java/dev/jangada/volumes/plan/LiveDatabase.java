@@ -1,5 +1,6 @@
 package dev.jangada.volumes.plan;
 
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.exec.Database;
@@ -26,6 +27,6 @@ public final class LiveDatabase {
         return List.of(
                 users.stream().anyMatch(DatabaseDump::isIn)
                         ? database.copiedLive(claim, users)
-                        : database.notPaused(claim));
+                        : LocalizedMessage.of(AnnotationMessage.DATABASE_NOT_PAUSED));
     }
 }

@@ -288,6 +288,34 @@ final class DisturbedBackupTest {
     }
 
     @Test
+    void theSnapshotsOfOnePodAreTakenInOnePause() throws IOException {
+        String claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: %s, resources: {requests: {storage: 1Gi}}}}\n---\n";
+        lab.apply(SHOP, claim.formatted("a", "fake-csi") + claim.formatted("b", "fake-csi") + claim.formatted("c", "local-path") + """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: db}
+            spec:
+              terminationGracePeriodSeconds: 1
+              containers:
+                - name: app
+                  image: %s
+                  command: [sh, -c, 'touch /a/PG_VERSION; mkdir /b/archive_status; n=1000; while usleep 5000; do n=$((n+1)); for v in a b c; do echo $n 1<>/$v/n; done; done']
+                  volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: c, mountPath: /c}]
+              volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: {claimName: b}}, {name: c, persistentVolumeClaim: {claimName: c}}]
+            """.formatted(VolumeLab.SHELL_IMAGE));
+        lab.awaitReady(SHOP, "db");
+        assertThat(fields(backup(0).path("stored"), "name", "method", "consistency", "unprotected"))
+                .containsExactly("a snapshot live true", "b snapshot live true", "c files live false");
+
+        settings("pause: true, maxPause: 60s");
+
+        assertThat(fields(backup(0).path("stored"), "name", "method", "consistency")).containsExactly("a snapshot paused", "b snapshot paused", "c files paused");
+        List<Integer> counters = Stream.of("c", "b", "a").map(name -> Integer.parseInt(backups.runOnTerminal("volumes", "cat", name, "n", "-n", SHOP).out().strip())).toList();
+        assertThat(counters).isSorted().allMatch(value -> value <= counters.getFirst() + 1);
+        assertThat(leftovers()).isEmpty();
+    }
+
+    @Test
     void anUnboundPvIsNotTakenAndAHalfRestoredVolumeIsNotStored() throws IOException {
         largeApp("restored", "local-path");
         app("media", "fake-csi", "echo a >file");
