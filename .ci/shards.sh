@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # Reads .ci/shards and .ci/passed, for the scripts of this directory. They run in the root of the checkout.
 
+# With these, a test does only a part of its work, or rewrites what it should compare.
+unset JANGADA_PAGES JANGADA_STEPS "${!JANGADA_WRITE_@}"
+
 # Prints "SECTION NAME WORD" for each class and program.
 entries() {
   awk '/^\[/ {section = substr($1, 2, length($1) - 2)} /^[a-z]/ {for (i = 2; i <= NF; i++) print section, $1, $i}' .ci/shards
@@ -29,11 +32,11 @@ ages() {
 
 # Prints the commit that the checkout has, if nothing but .ci/passed differs from it.
 clean_commit() {
-  [ -z "$(git status --porcelain -- . ':!.ci/passed' 2>&1)" ] && git rev-parse HEAD
+  [ -z "$(git status --porcelain --untracked-files=normal -- . ':!.ci/passed' 2>&1)" ] && git rev-parse HEAD
 }
 
 # record_pass NAME COMMIT
 record_pass() {
-  { grep -v "^$1 " .ci/passed; echo "$1 $2"; } | LC_ALL=C sort >target/passed.new
-  mv target/passed.new .ci/passed
+  { grep -v "^$1 " .ci/passed; echo "$1 $2"; } | LC_ALL=C sort >target/passed.new &&
+    mv target/passed.new .ci/passed
 }

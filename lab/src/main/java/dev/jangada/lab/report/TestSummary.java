@@ -71,12 +71,14 @@ public final class TestSummary {
         }
         for (TestMethod test : tests) {
             int runs = reportedIn.getOrDefault(test.id(), Set.of()).size();
-            Optional<String> reason = Optional.ofNullable(skipped.get(test.id()));
-            if (runs == 0) {
-                reason = leftOut(test).or(() -> Optional.ofNullable(skipped.get(test.className() + ".")));
-            }
-            if (reason.isPresent()) {
-                notRun.merge(reason.get(), 1, Integer::sum);
+            Optional<String> leftOut = runs == 0 ? leftOut(test) : Optional.empty();
+            String skip = skipped.get(runs == 0 ? test.className() + "." : test.id());
+            if (leftOut.isPresent()) {
+                notRun.merge(leftOut.get(), 1, Integer::sum);
+            } else if (skip != null && (scope == Scope.SHARD || scope == Scope.GATE)) {
+                failures.add(test.id() + " was skipped: " + skip);
+            } else if (skip != null) {
+                notRun.merge(skip, 1, Integer::sum);
             } else if (runs > 1) {
                 failures.add(test.id() + " ran twice");
             } else if (runs == 0 && failedClasses.contains(test.className())) {
@@ -106,7 +108,11 @@ public final class TestSummary {
         }
         List<TestMethod> tests = tests(scope, reports);
         var placement = new Placement(Shard.all());
-        List<String> mistakes = scope == Scope.SHORT || scope == Scope.GATE ? placement.mistakes(tests) : List.of();
+        List<String> mistakes = switch (scope) {
+            case SHORT, GATE -> placement.mistakes(tests);
+            case SHARD -> placement.emptyEntries(tests);
+            case SELECTED -> List.of();
+        };
         if (scope == Scope.SHARD || scope == Scope.GATE) {
             List<String> names = List.of(selection.getLast().split(","));
             tests = tests.stream()

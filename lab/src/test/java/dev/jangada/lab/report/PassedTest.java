@@ -52,13 +52,42 @@ final class PassedTest {
     void onlyAPassOfAllTestsOnACleanTreeIsRecorded() {
         assertThat(run("FAILS=yes .ci/shard one").exit()).isOne();
         assertThat(run("USER_ID=1000 .ci/shard one").orFail()).contains("only root");
-        assertThat(run("touch new; .ci/shard one; rm new").orFail()).contains("has changes");
+        assertThat(run("git config status.showUntrackedFiles no; touch new; .ci/shard one; rm new")
+                        .orFail())
+                .contains("has changes");
+        assertThat(run("echo 'exit 1' >>lab/prefetch; " + COMMIT + "; .ci/shard one")
+                        .exit())
+                .isOne();
+        var _ = run("git revert --no-edit HEAD").orFail();
         assertThat(stale()).containsExactly("one", "two", "long");
 
         String head = run(".ci/shard one long >&2; git rev-parse HEAD").orFail().strip();
 
         assertThat(checkout.resolve(".ci/passed")).hasContent("# Passed\nlong " + head + "\none " + head);
         assertThat(stale()).containsExactly("two");
+    }
+
+    @Test
+    void theEnvironmentOfADeveloperChangesNothing() {
+        assertThat(run("echo 'env | grep JANGADA_' >>mvnw; echo true >>mvnw;"
+                                + " CDPATH=$0 JANGADA_PAGES=backup JANGADA_WRITE_PAGES=1 JANGADA_LAB_CACHE=mine .ci/shard one")
+                        .orFail())
+                .contains("JANGADA_LAB_CACHE=mine", "summary of shard=one")
+                .doesNotContain("_PAGES", checkout.toString());
+    }
+
+    @Test
+    void aSignalEndsAllSlices() {
+        CommandResult ended = run("echo 'kill $PPID' >>mvnw; .ci/shard one two");
+
+        assertThat(ended.exit()).isEqualTo(130);
+        assertThat(ended.stdout()).isEmpty();
+    }
+
+    @Test
+    void aWrongNameIsRefused() {
+        assertThat(run(".ci/shard one tow").stderr()).startsWith("There is no slice or shard tow.");
+        assertThat(run(".ci/shard --list slice").exit()).isEqualTo(2);
     }
 
     @Test

@@ -33,10 +33,16 @@ final class PlacementTest {
 
     @Test
     void aTestWithoutAPlaceIsAMistake() {
-        assertThat(placement.mistakes(
-                        List.of(model, sample, matrix, test("NewTest", "root"), test("ModelTest", "long", "full"))))
+        assertThat(placement.mistakes(List.of(
+                        model,
+                        sample,
+                        matrix,
+                        test("NewTest", "root"),
+                        test("SlowTest", "long"),
+                        test("ModelTest", "long", "full"))))
                 .containsExactly(
-                        "a.NewTest has long tests, so [core], [slices] or [shards] of .ci/shards must name it once",
+                        "a.NewTest has long tests, so [slices] or [shards] of .ci/shards must name it once",
+                        "a.SlowTest has long tests, so [core] of .ci/shards must name it once",
                         "a.ModelTest has full tests, so [full] of .ci/shards must name it once");
     }
 

@@ -102,10 +102,14 @@ final class TestSummaryTest {
 
     @Test
     void aTestOfAShardMustRun() throws IOException {
-        report("", "<testcase name='matrix'/>");
+        report("", "<testcase name='matrix'/><testcase name='off'><skipped message='disabled'/></testcase>");
 
-        assertThat(summary(Scope.SHARD, true, test("matrix", "full"), test("lost", "full")))
-                .endsWith("Failed:", "  a.BTest.lost did not run", "1 passed, 1 failed");
+        assertThat(summary(Scope.SHARD, true, test("matrix", "full"), test("lost", "full"), test("off", "full")))
+                .endsWith(
+                        "Failed:",
+                        "  a.BTest.lost did not run",
+                        "  a.BTest.off was skipped: disabled",
+                        "1 passed, 2 failed");
     }
 
     @Test
