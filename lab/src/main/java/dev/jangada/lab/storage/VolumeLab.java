@@ -131,10 +131,16 @@ public final class VolumeLab implements AutoCloseable {
     /** Lets the kubelet of {@code node1} give each Pod a control group, as it does outside the lab. That restarts the control plane. */
     public void useGroupsForPods() {
         SystemdHost host = cluster.host("node1");
-        var _ = host.shell("sed -i 's/cgroupsPerQOS: false/cgroupsPerQOS: true/' /var/lib/kubelet/config.yaml; systemctl restart kubelet");
-        String hasMoved = "for name in etcd kube-apiserver kube-controller kube-scheduler; do grep -q /kubepods/ /proc/$(pgrep -x $name)/cgroup; done";
-        Wait.until(TIMEOUT, () -> host.run("sh", "-ec", hasMoved).exit() == 0 && tryKubectl("", "get", "--raw=/readyz").exit() == 0,
-                () -> new LabException("the control plane does not return:\n" + host.shell("journalctl -n 30 -u kubelet")));
+        var _ = host.shell(
+                "sed -i 's/cgroupsPerQOS: false/cgroupsPerQOS: true/' /var/lib/kubelet/config.yaml; systemctl restart kubelet");
+        String hasMoved =
+                "for name in etcd kube-apiserver kube-controller kube-scheduler; do grep -q /kubepods/ /proc/$(pgrep -x $name)/cgroup; done";
+        Wait.until(
+                TIMEOUT,
+                () -> host.run("sh", "-ec", hasMoved).exit() == 0
+                        && tryKubectl("", "get", "--raw=/readyz").exit() == 0,
+                () -> new LabException(
+                        "the control plane does not return:\n" + host.shell("journalctl -n 30 -u kubelet")));
     }
 
     /** The directories in which the CSI driver keeps its volumes and snapshots, for example {@code snapshots/NAME}. */

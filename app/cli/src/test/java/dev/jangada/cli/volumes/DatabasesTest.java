@@ -1,6 +1,5 @@
 package dev.jangada.cli.volumes;
 
-import dev.jangada.lab.storage.Postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +11,7 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
+import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import dev.jangada.volumes.exec.Database;
 import java.io.IOException;
@@ -96,7 +96,8 @@ final class DatabasesTest {
     }
 
     private Map<String, JsonNode> backup() {
-        return BackupFixture.json(trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--volumes", "--output=json"))
+        return BackupFixture.json(
+                        trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--volumes", "--output=json"))
                 .at("/volumes/stored")
                 .valueStream()
                 .collect(Collectors.toMap(stored -> stored.path("name").asText(), stored -> stored));
@@ -304,7 +305,7 @@ final class DatabasesTest {
     @Test
     @Order(6)
     void aStandbyIsCopiedInBackupMode() throws IOException {
-        
+
         lab.apply("standby", """
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
             ---
@@ -327,11 +328,16 @@ final class DatabasesTest {
         assertThat(field(backup(), "consistency")).containsExactly("backup-mode");
 
         lab.deleteNamespace("standby");
-        lab.exec(BANK, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -c \"SELECT pg_drop_replication_slot('standby')\"");
+        lab.exec(
+                BANK,
+                "postgres-0",
+                "PGPASSWORD=$POSTGRES_PASSWORD psql -c \"SELECT pg_drop_replication_slot('standby')\"");
         new VolumeTrial(lab, "standby", backups).restore();
 
         lab.awaitReady("standby", "standby");
-        assertThat(lab.exec("standby", "standby", "psql -qAt -c 'SELECT sum(balance), pg_is_in_recovery() FROM accounts'")).isEqualTo("20000000|t\n");
+        assertThat(lab.exec(
+                        "standby", "standby", "psql -qAt -c 'SELECT sum(balance), pg_is_in_recovery() FROM accounts'"))
+                .isEqualTo("20000000|t\n");
         lab.deleteNamespace("standby");
     }
 }

@@ -1,6 +1,5 @@
 package dev.jangada.operations.setup;
 
-import java.util.LinkedHashMap;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -331,11 +331,17 @@ public final class SetupSummary {
     /** What to do about the databases that would not be protected. Lines after the first one are meant to be copied. */
     public List<LocalizedMessage> unprotectedDatabases() {
         var names = new LinkedHashMap<List<LocalizedMessage>, List<String>>();
-        volumes.survey().ifPresent(survey -> survey.unprotected(settings.volumes().databaseCommands())
-                .forEach((name, advice) -> names.computeIfAbsent(advice, _ -> new ArrayList<>()).add(name.toString())));
+        volumes.survey()
+                .ifPresent(survey -> survey.unprotected(settings.volumes().databaseCommands())
+                        .forEach((name, advice) -> names.computeIfAbsent(advice, _ -> new ArrayList<>())
+                                .add(name.toString())));
         return names.entrySet().stream()
-                .map(group -> LocalizedMessage.of(SetupMessage.UNPROTECTED, abridged(group.getValue()),
-                        group.getKey().stream().reduce((one, next) -> LocalizedMessage.of(SetupMessage.SENTENCES, one, next)).orElseThrow()))
+                .map(group -> LocalizedMessage.of(
+                        SetupMessage.UNPROTECTED,
+                        abridged(group.getValue()),
+                        group.getKey().stream()
+                                .reduce((one, next) -> LocalizedMessage.of(SetupMessage.SENTENCES, one, next))
+                                .orElseThrow()))
                 .toList();
     }
 

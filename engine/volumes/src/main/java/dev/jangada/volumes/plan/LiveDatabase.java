@@ -1,8 +1,8 @@
 package dev.jangada.volumes.plan;
 
-import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DatabaseDump;
 import dev.jangada.volumes.pause.PauseMessage;

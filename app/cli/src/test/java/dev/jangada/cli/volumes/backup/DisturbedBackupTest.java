@@ -289,8 +289,14 @@ final class DisturbedBackupTest {
 
     @Test
     void theSnapshotsOfOnePodAreTakenInOnePause() throws IOException {
-        String claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: %s, resources: {requests: {storage: 1Gi}}}}\n---\n";
-        lab.apply(SHOP, claim.formatted("a", "fake-csi") + claim.formatted("b", "fake-csi") + claim.formatted("c", "local-path") + """
+        String claim =
+                "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: %s, resources: {requests: {storage: 1Gi}}}}\n---\n";
+        lab.apply(
+                SHOP,
+                claim.formatted("a", "fake-csi")
+                        + claim.formatted("b", "fake-csi")
+                        + claim.formatted("c", "local-path")
+                        + """
             apiVersion: v1
             kind: Pod
             metadata: {name: db}
@@ -309,8 +315,13 @@ final class DisturbedBackupTest {
 
         settings("pause: true, maxPause: 60s");
 
-        assertThat(fields(backup(0).path("stored"), "name", "method", "consistency")).containsExactly("a snapshot paused", "b snapshot paused", "c files paused");
-        List<Integer> counters = Stream.of("c", "b", "a").map(name -> Integer.parseInt(backups.runOnTerminal("volumes", "cat", name, "n", "-n", SHOP).out().strip())).toList();
+        assertThat(fields(backup(0).path("stored"), "name", "method", "consistency"))
+                .containsExactly("a snapshot paused", "b snapshot paused", "c files paused");
+        List<Integer> counters = Stream.of("c", "b", "a")
+                .map(name -> Integer.parseInt(backups.runOnTerminal("volumes", "cat", name, "n", "-n", SHOP)
+                        .out()
+                        .strip()))
+                .toList();
         assertThat(counters).isSorted().allMatch(value -> value <= counters.getFirst() + 1);
         assertThat(leftovers()).isEmpty();
     }
