@@ -189,7 +189,7 @@ final class CaptureTest {
         CapturedTree live = lab.backup(host.at(source), Optional.empty()).result();
 
         assertThat(live.databaseFiles()).containsExactly(new DatabaseFile(DatabaseKind.SQLITE, "accounts"));
-        assertThat(live.changedDatabase().isPresent()).isEqualTo(hasChanged);
+        assertThat(!live.changedDatabases().isEmpty()).isEqualTo(hasChanged);
     }
 
     @Test

@@ -20,6 +20,8 @@ spec:
           image: "${image}"
           imagePullPolicy: Never
           command: [bank, serve]
+          terminationMessagePath: /tmp/server.log
+          securityContext: {capabilities: {add: [IPC_LOCK]}} # MongoDB locks its keys in memory
           env:
             - {name: DATABASE, value: "${name}"}
             - {name: POSTGRES_PASSWORD, value: "${password}"}

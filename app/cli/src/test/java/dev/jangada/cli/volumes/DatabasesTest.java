@@ -13,7 +13,6 @@ import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
-import dev.jangada.volumes.exec.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,14 +253,15 @@ final class DatabasesTest {
     @Test
     @Order(4)
     void theUsersOwnDumpWinsAndIsLoadedOnlyWithoutClients() throws IOException {
+        // The dump has another password than the Pod, and drops a database that the target lacks.
+        lab.exec(BANK, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -c 'CREATE DATABASE more'");
         lab.kubectl(
                 "annotate",
                 "pod",
                 "postgres-0",
                 "-n",
                 BANK,
-                "k8up.io/backupcommand="
-                        + Database.ofImage("postgres").orElseThrow().command());
+                "k8up.io/backupcommand=sh -c 'PGPASSWORD=$POSTGRES_PASSWORD pg_dumpall --clean | sed s/SCRAM-SHA-256/older/'");
         volumes(
                 "hooks: true, databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/data-m*, bank/data-v*, bank/data-s*]");
         try {

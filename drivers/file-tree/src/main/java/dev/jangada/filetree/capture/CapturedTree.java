@@ -5,7 +5,7 @@ import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.repository.format.Node;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The result of a capture. Its data is durable only after the snapshot writer has finished.
@@ -39,18 +39,24 @@ public record CapturedTree(
 
     static final int MAX_DATABASE_FILES = 20;
 
-    /** A database whose files changed while they were read. If the examples cannot rule that out, it counts as changed. */
-    public Optional<DatabaseFile> changedDatabase() {
+    /** The databases whose files changed while they were read. If the examples cannot rule that out, one counts as changed. */
+    public List<DatabaseFile> changedDatabases() {
         boolean isUnknown = changed.count() > changed.examples().size()
                 || (!changed.isEmpty() && databaseFiles.size() == MAX_DATABASE_FILES);
         return databaseFiles.stream()
                 .filter(file ->
                         isUnknown || changed.examples().stream().anyMatch(path -> path.startsWith(file.prefix())))
-                .findFirst();
+                .toList();
     }
 
-    /** This result with the tree of an amendment, which knows nothing about the entries that it has not read. */
-    public CapturedTree withTreeOf(CapturedTree amended) {
+    /**
+     * This result with the tree of an amendment, which knows nothing about the entries that it has not read.
+     *
+     * @param isCovered whether the amendment has read a path, or has seen that it does not exist
+     */
+    public CapturedTree withTreeOf(CapturedTree amended, Predicate<String> isCovered) {
+        boolean isWhole = unreadable.count() == unreadable.examples().size()
+                && unreadable.examples().stream().allMatch(isCovered);
         return new CapturedTree(
                 amended.node,
                 amended.fingerprint,
@@ -60,7 +66,7 @@ public record CapturedTree(
                 changed,
                 skipped,
                 mounts,
-                unreadable.isEmpty() ? amended.unreadable : unreadable,
+                isWhole ? amended.unreadable : unreadable,
                 tooLong,
                 databaseFiles,
                 youngBytes);

@@ -271,10 +271,8 @@ public final class RemoteDirectory {
 
     /** As {@code find -newerct} takes a time. It does not count that time itself. */
     private static String seconds(Instant since) {
-        return "@%d.%09d"
-                .formatted(
-                        since.minusNanos(1).getEpochSecond(),
-                        since.minusNanos(1).getNano());
+        Instant before = since.minusNanos(1);
+        return "@%d.%09d".formatted(before.getEpochSecond(), before.getNano());
     }
 
     /**

@@ -358,14 +358,12 @@ public record SourceVolumes(
                 .map(store.runs()::read);
     }
 
-    /** The dumps, without the built-in ones that a later run no longer needed: its files are newer, and consistent. */
+    /** The dumps. A built-in one counts only with the files for which it makes up, because later files are newer. */
     public List<VolumeBackup> dumps() {
-        return all().values().stream()
+        Collection<VolumeBackup> all = all().values();
+        return all.stream()
                 .filter(backup -> backup.dumps() > 0
-                        && (!backup.summary().isBuiltInDump()
-                                || run().filter(run ->
-                                                run.isLimited() || run.names().anyMatch(backup.name()::equals))
-                                        .isPresent()))
+                        && (!backup.summary().isBuiltInDump() || all.stream().anyMatch(backup::makesUpFor)))
                 .toList();
     }
 

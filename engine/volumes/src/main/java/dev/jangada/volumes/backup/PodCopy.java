@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Backs up the volumes to which one Pod writes, or a single other volume. If they keep changing, it pauses the Pod; if that is not possible,
@@ -208,7 +209,8 @@ final class PodCopy {
             return Optional.empty();
         }
         CapturedTree tree = copy.reading().tree();
-        return tree.changedDatabase().or(() -> tree.databaseFiles().stream().findFirst());
+        return Stream.concat(tree.changedDatabases().stream(), tree.databaseFiles().stream())
+                .findFirst();
     }
 
     private static Optional<Database> database(VolumeCopy copy) {
@@ -225,7 +227,7 @@ final class PodCopy {
                 && !tree.changed().isEmpty()
                 && (tree.databaseFiles().isEmpty()
                         ? database(copy).isPresent()
-                        : tree.changedDatabase().isPresent());
+                        : !tree.changedDatabases().isEmpty());
     }
 
     /** Whether its database has its log or more data in another volume, and the two are not from one instant. */
@@ -243,9 +245,7 @@ final class PodCopy {
                 && parts.contains(copy)
                 && !protectedBy.keySet().containsAll(parts)
                 && parts.stream()
-                        .anyMatch(part -> part.reading().isSnapshot()
-                                || protectedBy.containsKey(part)
-                                || !part.reading().tree().changed().isEmpty());
+                        .anyMatch(part -> part.reading().isSnapshot() || protectedBy.containsKey(part) || isLive(part));
     }
 
     private boolean needsMethod(VolumeCopy copy) {
@@ -299,8 +299,9 @@ final class PodCopy {
                             copies.stream()
                                     .collect(Collectors.toMap(
                                             copy -> copy.planned().name().name(), copy -> copy)))
-                    .read()
-                    .forEach(copy -> protectedBy.put(copy, Consistency.BACKUP_MODE));
+                    .read().stream()
+                            .filter(copy -> hasOnly(copy, server.database()))
+                            .forEach(copy -> protectedBy.put(copy, Consistency.BACKUP_MODE));
             return;
         }
         var name = new VolumeName(server.pod().namespace(), server.dumpName());
@@ -318,9 +319,15 @@ final class PodCopy {
                             .store(() -> server.dump(run.api().live()))
                             .stored());
             copies.stream()
-                    .filter(copy -> database(copy).equals(Optional.of(server.database())))
+                    .filter(copy ->
+                            database(copy).equals(Optional.of(server.database())) && hasOnly(copy, server.database()))
                     .forEach(copy -> dumped.add(copy.planned().name()));
         }
+    }
+
+    /** Whether no other database has changed in a volume. */
+    private static boolean hasOnly(VolumeCopy copy, Database database) {
+        return copy.reading().tree().changedDatabases().stream().allMatch(file -> file.kind() == database.kind());
     }
 
     private Verdict judge(VolumeCopy copy) {

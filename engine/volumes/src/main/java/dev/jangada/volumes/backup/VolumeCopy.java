@@ -7,6 +7,7 @@ import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.remote.Pause;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.kube.model.KubeObject;
@@ -263,8 +264,23 @@ final class VolumeCopy implements AutoCloseable {
         try (var _ = run.turns().toRead(mount.path())) {
             CapturedTree tree = read(mount, () -> checkFiles(mount), Optional.of(amendment));
             Reading first = reading();
-            return new Reading(first.tree().withTreeOf(tree), first.path(), first.start(), first.began());
+            CapturedTree merged = first.tree()
+                    .withTreeOf(tree, path -> amendment instanceof Amendment.Paused && wasListed(tree, path));
+            return new Reading(merged, first.path(), first.start(), first.began());
         }
+    }
+
+    /**
+     * Whether a pause has listed the directory of a path. A journal that is created again and again can seem unreadable before, because it
+     * keeps its inode number.
+     */
+    private boolean wasListed(CapturedTree paused, String path) {
+        writer().snapshot().flush();
+        PreviousCapture stored = writer().asPrevious(paused);
+        return stored.tree()
+                .find(path.substring(0, path.lastIndexOf('/') + 1))
+                .filter(directory -> !directory.attributes().changed().isBefore(stored.settledBefore()))
+                .isPresent();
     }
 
     /** Whether the current reading has a path. */

@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,7 +72,20 @@ record VolumeExpiry(
                     .flatMap(backup -> Stream.ofNullable(byEnd.floorEntry(backup.time())))
                     .forEach(earlier -> kept.add(earlier.getValue()));
         });
-        return kept;
+        return withDumps(kept);
+    }
+
+    /** Adds the built-in dumps without which some of these backups would be worthless. */
+    private Set<Id> withDumps(Set<Id> kept) {
+        Map<Origin, List<VolumeBackup>> byRun = volumes.stream()
+                .filter(volume -> kept.contains(volume.id()))
+                .collect(Collectors.groupingBy(VolumeBackup::origin));
+        var all = new HashSet<>(kept);
+        volumes.stream()
+                .filter(dump -> dump.summary().isBuiltInDump()
+                        && byRun.getOrDefault(dump.origin(), List.of()).stream().anyMatch(dump::makesUpFor))
+                .forEach(dump -> all.add(dump.id()));
+        return all;
     }
 
     private Set<Id> kept(RetentionPolicy policy, ClockDoubt clock) {
@@ -184,12 +198,12 @@ record VolumeExpiry(
                         volume.name(),
                         volume,
                         (older, newer) -> isPartial.test(newer) && !isPartial.test(older) ? older : newer));
-        return Stream.of(
+        return withDumps(Stream.of(
                         last.values().stream().map(VolumeBackup::id),
                         lastConsistent(isPartial).stream(),
                         held(new VolumeHolds(volumes, runs), isPartial, Instant.MAX).stream())
                 .flatMap(ids -> ids)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toSet()));
     }
 
     /** A volume with unreadable files is stored, and is also a gap of its run. A database that is not protected is worth no more. */

@@ -53,6 +53,15 @@ public record VolumeBackup(
         return summary.method() != VolumeMethod.DUMP;
     }
 
+    /** Whether it is a built-in dump that was made because the files of a database were not consistent. */
+    public boolean makesUpFor(VolumeBackup files) {
+        return summary.isBuiltInDump()
+                && files.summary.consistency() == Consistency.LIVE
+                && origin.equals(files.origin)
+                && name().namespace().equals(files.name().namespace())
+                && summary.database().equals(files.summary.database());
+    }
+
     /** Whether it is the copy that a restore made before it overwrote the volume. */
     public boolean isUndoCopy() {
         return origin.undoOf().isPresent();

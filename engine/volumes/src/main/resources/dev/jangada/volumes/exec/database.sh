@@ -94,21 +94,34 @@ case $1 in
     ;;
   postgres-load)
     log_in_to_postgres
-    # The role that logs in can neither be dropped nor created again. Every other error ends the load.
+    # The role that logs in can neither be dropped nor created again, and needs its password for the next database.
+    # Every other error ends the load.
     # shellcheck disable=SC2016 # The dollar signs are SQL's quotes.
-    head -c "$2" | LC_ALL=C sed '1,/^\\connect/{
+    head -c "$2" | LC_ALL=C sed -E '1i\
+SELECT set_config($$jangada.password$$, rolpassword, false) FROM pg_authid WHERE rolname = current_user;
+    1,/^\\connect/{
       /^DROP ROLE /d
+      s/^DROP (DATABASE|TABLESPACE) (IF EXISTS )?/DROP \1 IF EXISTS /
       s/^CREATE ROLE .*;$/DO $jangada$ BEGIN & EXCEPTION WHEN duplicate_object THEN NULL; END $jangada$;/
+      /^ALTER ROLE .* WITH .*;$/a\
+DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nullif(current_setting($$jangada.password$$), $$$$)); END $jangada$;
     }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
     ;;
   mysql-dump)
     log_in_to_mysql
     dump=$(program mariadb-dump mysqldump) || exit
-    set -- -u root --all-databases --single-transaction --routines --events --hex-blob --flush-privileges
+    set -- -u root --all-databases --single-transaction --routines --events --hex-blob --skip-add-locks --flush-privileges
     ! "$dump" --help | grep -q set-gtid-purged || set -- "$@" --set-gtid-purged=OFF
     exec "$dump" "$@"
     ;;
-  mysql-check) log_in_to_mysql ;;
+  mysql-check)
+    log_in_to_mysql
+    # Root could write to a replica nevertheless.
+    case $("$client" -u root -Ne 'SELECT @@read_only' </dev/null) in
+      0 | OFF) ;;
+      *) refuse 'This server is read-only. Choose the Pod of the primary.' ;;
+    esac
+    ;;
   mysql-load)
     log_in_to_mysql
     head -c "$2" | "$client" -u root >/dev/null

@@ -58,7 +58,7 @@ class VolumeExpiryTest {
     private VolumeRun.Stored store(String name, int day, Origin origin) {
         var summary = new VolumeSummary(
                 new VolumeName("shop", name),
-                VolumeMethod.FILES,
+                name.endsWith(".pod") ? VolumeMethod.DUMP : VolumeMethod.FILES,
                 consistency,
                 false,
                 day(day),
@@ -66,7 +66,7 @@ class VolumeExpiryTest {
                 1,
                 1,
                 Duration.ZERO,
-                Optional.empty(),
+                Optional.of("MongoDB"),
                 isUnprotected);
         volumes.add(new VolumeBackup(id(name + day), id(name + day), id("tree"), origin, summary, 0, 0, List.of()));
         return new VolumeRun.Stored(id(name + day), summary, 0, List.of(), List.of());
@@ -185,6 +185,18 @@ class VolumeExpiryTest {
         runs(5, 104, List.of("a"), List.of());
 
         assertThat(kept(THREE_DAYS, 104)).containsExactly("a102", "a103", "a104", "a2", "a3", "a4");
+    }
+
+    @Test
+    void aBuiltInDumpStaysAsLongAsTheFilesForWhichItMakesUp() {
+        runs(0, 0, List.of("data", "db.pod"), List.of());
+        runs(1, 60, List.of("other"), List.of("data"));
+
+        assertThat(kept(THREE_DAYS, 60)).containsExactly("data0", "db.pod0", "other58", "other59", "other60");
+
+        consistency = Consistency.PAUSED;
+        runs(61, 63, List.of("data"), List.of());
+        assertThat(kept(THREE_DAYS, 63)).doesNotContain("data0", "db.pod0");
     }
 
     @Test
