@@ -201,7 +201,7 @@ final class PauseTest {
         Backup backup = paused(path, live, () -> {
             assertThat(frozenGroups()
                             .lines()
-                            .sorted(Comparator.comparing(String::length))
+                            .sorted(Comparator.comparingInt(String::length))
                             .findFirst()
                             .orElseThrow())
                     .matches(below.contains("pod1") ? ".*pod1[^/]*/[a-z.]+" : ".*/" + MEMBER + "/[a-z.]+");

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.backup;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.TreeMessage;
@@ -110,7 +111,7 @@ final class PodPause {
                     .toList();
             IntStream.range(0, files.size()).forEach(i -> files.get(i).use(readings.get(i)));
             for (VolumeCopy copy : List.copyOf(snapshots.keySet())) {
-                copy.replaceSnapshot(snapshots.remove(copy), time);
+                copy.replaceSnapshot(Objects.requireNonNull(snapshots.remove(copy)), time);
             }
             return copies;
         } finally {
