@@ -56,7 +56,7 @@ public final class HostOptions {
     /** Lets the host run containers, which needs rights that a host usually has not. */
     public HostOptions containers() {
         // Source: runc makes a keyring for each container, and programs for its devices.
-        nspawn.add("--system-call-filter=@keyring bpf");
+        nspawn.add("--system-call-filter=@keyring @memlock bpf");
         return this;
     }
 

@@ -21,7 +21,6 @@ spec:
           imagePullPolicy: Never
           command: [bank, serve]
           terminationMessagePath: /tmp/server.log
-          securityContext: {capabilities: {add: [IPC_LOCK]}} # MongoDB locks its keys in memory
           env:
             - {name: DATABASE, value: "${name}"}
             - {name: POSTGRES_PASSWORD, value: "${password}"}

@@ -102,7 +102,7 @@ for group in $groups; do [ "$(cat "$group/$switch")" = $off ] || refuse busy; do
 if [ $# -gt 0 ]; then
   # By default, the kubelet evicts Pods when less than 15 % is free. Half of the space above that is used, in blocks of 512 bytes.
   blocks=$(stat -f -c '%a %b %S' /var/lib | awk '{ printf "%.0f", ($1 - 0.15 * $2) * $3 / 1024 }')
-  [ "$blocks" -gt 0 ] && open_files || refuse space
+  { [ "$blocks" -gt 0 ] && open_files; } || refuse space
   # The same work without a pause shows how long it takes.
   start=$(date +%s%3N)
   errors=$(stage "$rehearsal_limit" "$@" 2>&1 >/dev/null)
