@@ -55,7 +55,8 @@ public final class HostOptions {
 
     /** Lets the host run containers, which needs rights that a host usually has not. */
     public HostOptions containers() {
-        // Source: runc makes a keyring for each container, and programs for its devices. MongoDB locks its keys in memory.
+        // Source: runc makes a keyring for each container, and programs for its devices. MongoDB locks its keys in
+        // memory.
         nspawn.add("--system-call-filter=@keyring @memlock bpf");
         return this;
     }

@@ -25,6 +25,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Loads a stored database dump into a running server. Planning changes nothing. */
@@ -37,7 +39,7 @@ public final class LoadDump implements AutoCloseable {
     private final Optional<RepositoryLock> lock;
     private final DumpFormat format;
     private final Container container;
-    private final long plainBytes;
+    private final Map<DumpFormat.Part, Long> sizes = new LinkedHashMap<>();
 
     /**
      * Where a dump goes.
@@ -82,7 +84,9 @@ public final class LoadDump implements AutoCloseable {
                                             volumes.sourceOf(backup).toString())));
             this.container = findContainer(to);
             format.check(PodExec.of(target), container);
-            this.plainBytes = read(in -> in.transferTo(OutputStream.nullOutputStream()));
+            format.parts()
+                    .forEach(part -> sizes.put(
+                            part, read(in -> part.content().apply(in).transferTo(OutputStream.nullOutputStream()))));
         } catch (RuntimeException e) {
             taken.ifPresent(RepositoryLock::close);
             target.close();
@@ -145,9 +149,11 @@ public final class LoadDump implements AutoCloseable {
     public void run(Transfer.Progress progress) {
         // A client may have connected while the user read the plan.
         format.check(PodExec.of(target), container);
-        var _ = read(in -> {
-            format.load(PodExec.of(target), container, in, plainBytes, sent -> progress.report(sent, plainBytes));
-            return true;
+        sizes.forEach((part, bytes) -> {
+            var _ = read(in -> {
+                format.load(PodExec.of(target), container, part, in, bytes, sent -> progress.report(sent, bytes));
+                return true;
+            });
         });
     }
 

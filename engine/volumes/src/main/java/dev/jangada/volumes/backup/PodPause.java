@@ -1,6 +1,5 @@
 package dev.jangada.volumes.backup;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.TreeMessage;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

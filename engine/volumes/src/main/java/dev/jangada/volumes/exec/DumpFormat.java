@@ -14,8 +14,10 @@ import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
@@ -23,8 +25,8 @@ import java.util.zip.GZIPInputStream;
 public enum DumpFormat {
     PG_DUMPALL(DatabaseKind.POSTGRESQL, "postgres", ""),
     MYSQLDUMP(DatabaseKind.MYSQL, "mysql", ""),
-    MONGODUMP(DatabaseKind.MONGODB, "mongo", ""),
-    MONGODUMP_WITH_OPLOG(DatabaseKind.MONGODB, "mongo", "--oplogReplay");
+    MONGODUMP(DatabaseKind.MONGODB, "mongo", "--drop"),
+    MONGODUMP_WITH_OPLOG(DatabaseKind.MONGODB, "mongo", "--drop --oplogReplay");
 
     /** An archive of mongodump begins with a list of all collections. */
     private static final int HEAD_BYTES = 4 << 20;
@@ -42,12 +44,28 @@ public enum DumpFormat {
 
     private final DatabaseKind kind;
     private final String action;
-    private final String option;
+    private final String options;
 
-    DumpFormat(DatabaseKind kind, String action, String option) {
+    DumpFormat(DatabaseKind kind, String action, String options) {
         this.kind = kind;
         this.action = action;
-        this.option = option;
+        this.options = options;
+    }
+
+    /**
+     * What one command loads.
+     *
+     * @param content takes it from the {@linkplain #plain plain} dump
+     */
+    public record Part(UnaryOperator<InputStream> content, String options) {}
+
+    /** The parts, in the order of loading. MongoDB gets the users that it lacks, and keeps the others with their passwords. */
+    public List<Part> parts() {
+        return kind == DatabaseKind.MONGODB
+                ? List.of(
+                        new Part(dump -> new MongoArchive(dump, true), ""),
+                        new Part(dump -> new MongoArchive(dump, false), options))
+                : List.of(new Part(dump -> dump, options));
     }
 
     public DatabaseKind kind() {
@@ -92,17 +110,22 @@ public enum DumpFormat {
     }
 
     /**
-     * Loads a {@linkplain #plain plain} dump.
+     * Loads a part of a {@linkplain #plain plain} dump.
      *
-     * @param bytes its length, because {@code exec} cannot end the input of a command before Kubernetes 1.30
+     * @param bytes the length of the part, because {@code exec} cannot end the input of a command before Kubernetes 1.30
      * @param progress receives how many bytes were sent
      * @throws Problem if that fails
      */
-    public void load(PodExec exec, Container container, InputStream dump, long bytes, LongConsumer progress) {
+    public void load(
+            PodExec exec, Container container, Part part, InputStream dump, long bytes, LongConsumer progress) {
         try (ExecSession session = exec.start(
-                container, DatabaseContainer.command(action + "-load", Long.toString(bytes), option), action, true)) {
+                container,
+                DatabaseContainer.command(action + "-load", Long.toString(bytes), part.options()),
+                action,
+                true)) {
             session.expireIn(LOAD_TIMEOUT);
-            Background<Boolean> sending = Background.start(() -> send(dump, session, progress));
+            Background<Boolean> sending =
+                    Background.start(() -> send(part.content().apply(dump), session, progress));
             try {
                 ExecResult result = session.await();
                 if (!result.succeeded()) {

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Runs in the container of a database, and logs in as its administrator with what the container has. See docs/design/pause.md.
-# Passwords are never arguments. Arguments: ACTION [BYTES [OPTION]]. The exit code 90 means that nothing was changed.
+# Passwords are never arguments. Arguments: ACTION [BYTES OPTIONS]. The exit code 90 means that nothing was changed.
 set -u
 
 refuse() {
@@ -135,7 +135,8 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     ;;
   mongo-check) program mongorestore >/dev/null ;;
   mongo-load)
-    head -c "$2" | { run_mongo mongorestore --drop --stopOnError ${3:+"$3"} || mongo_failed; }
+    # shellcheck disable=SC2086 # The options are words.
+    head -c "$2" | { run_mongo mongorestore --stopOnError $3 || mongo_failed; }
     ;;
   *) exit 2 ;;
 esac
