@@ -111,7 +111,7 @@ final class JobsOnHostTest {
         for (String consistency : List.of("paused", "backup-mode")) {
             user.useJobs("databaseCommands: true, pause: %b, ".formatted(consistency.equals("paused")), "");
             String output = user.succeeds("backup", "create", "--output=json");
-            assertThat(output.split("\"consistency\": ?\"" + consistency + "\"", -1))
+            assertThat(output.split("\"consistency\" : \"" + consistency + "\"", -1))
                     .hasSize(3);
             String copy = storage + "-" + consistency;
             user.succeeds(
