@@ -108,7 +108,7 @@ public final class Bench {
             case "startup" -> StartupBench.run(application, scratch);
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
-            case "pause" -> PauseBench.run(or(sizes, 1, 100, 1_000), scratch);
+            case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
             case "volumes-scale" ->
                 VolumeScaleBench.run(
