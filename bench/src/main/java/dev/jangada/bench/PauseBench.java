@@ -38,7 +38,7 @@ import java.util.Set;
 /** The length of a pause against the changed bytes, on a lab host over SSH. The limit is {@code cat} of those bytes into a file. Needs root. */
 record PauseBench(ConnectedHost host, Repository repository) {
 
-    private static final int RUNS = 5;
+    private static final int RUNS_PER_ROW = 5;
     private static final String MEMBER = "0123456789abcdef";
     private static final String VOLUME = "/srv/volumes/data";
     private static final Transfer SETTLED = Transfer.DEFAULT.withSettleTime(Duration.ZERO);
@@ -105,7 +105,7 @@ record PauseBench(ConnectedHost host, Repository repository) {
             sh("cd %s/changing; head -c %dMB /dev/urandom | split -b 10MB; sync -f .".formatted(VOLUME, megabytes));
             var pauses = new ArrayList<Double>();
             var copies = new ArrayList<Double>();
-            for (int run = 0; run < RUNS; run++) {
+            for (int run = 0; run < RUNS_PER_ROW; run++) {
                 copies.add(Long.parseLong(sh(
                                 "start=$(date +%%s%%N); cat %s/changing/* >/var/lib/copy; echo $(($(date +%%s%%N) - start)); rm /var/lib/copy"
                                         .formatted(VOLUME)))

@@ -22,8 +22,8 @@ public enum Bank {
     /** The password of PostgreSQL, MariaDB and MongoDB. */
     public static final String PASSWORD = "a-senha-do-banco";
 
-    private static final long SUM = 20_000_000;
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final long TOTAL_BALANCE = 20_000_000;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     /** The name of its StatefulSet. */
     public String workload() {
@@ -49,7 +49,7 @@ public enum Bank {
             lab.apply(namespace + "-clients", manifest("bank-client.yaml").replace("${namespace}", namespace));
         }
         Wait.until(
-                TIMEOUT,
+                START_TIMEOUT,
                 () -> inClient(lab, namespace, this == POSTGRES ? "pidof pgbench" : "test -e /tmp/transferring"),
                 () -> new LabException(
                         workload() + " has no transfers:\n" + clientLog(lab, namespace) + lab.diagnosis()));
@@ -102,7 +102,7 @@ public enum Bank {
         String path = "/api/v1/namespaces/" + namespace + "/pods/" + pod();
         Supplier<JsonNode> status = () -> lab.cluster().api().get(path).at("/status/containerStatuses/0");
         Wait.until(
-                TIMEOUT,
+                START_TIMEOUT,
                 () -> lab.cluster().api().answers(path)
                         && (status.get().path("ready").asBoolean()
                                 || status.get().path("restartCount").asInt() > 0),
@@ -110,7 +110,7 @@ public enum Bank {
         CommandResult result = lab.tryKubectl("", "exec", "-n", namespace, pod(), "--", "bank", "check");
         if (status.get().path("restartCount").asInt() > 0
                 || result.exit() != 0
-                || !result.stdout().strip().matches(SUM + " (\\d+) \\1")) {
+                || !result.stdout().strip().matches(TOTAL_BALANCE + " (\\d+) \\1")) {
             throw new LabException(workload() + " is wrong: " + result.stdout() + result.stderr()
                     + lab.tryKubectl("", "logs", "-n", namespace, pod(), "--tail=5")
                             .stdout());

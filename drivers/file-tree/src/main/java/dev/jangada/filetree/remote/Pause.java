@@ -70,7 +70,7 @@ public final class Pause implements AutoCloseable {
         this.budget = budget;
     }
 
-    /** How long the processes were frozen, also after a failure; zero if they were not, or if the host has not said it. */
+    /** How long the processes were frozen, even if the pause failed. Zero if they were not, or if the host did not report it. */
     public Duration length() {
         return length;
     }
