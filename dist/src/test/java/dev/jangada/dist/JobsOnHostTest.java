@@ -7,6 +7,7 @@ import dev.jangada.lab.LabException;
 import dev.jangada.lab.S3Gateway;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Ticks;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.Postgres;
@@ -132,10 +133,7 @@ final class JobsOnHostTest {
     @Test
     void aPodWhoseJobIsDeletedDuringThePauseRunsAgainAndIsNotCalledConsistent(@TempDir Path folder) throws Exception {
         JobsWorkstation user = withFiles("frozen", "local-path", 200, folder);
-        lab.exec(
-                "frozen",
-                "files",
-                "setsid sh -c 'while usleep 20000; do date >>/data/log; done' </dev/null >/dev/null 2>&1 &");
+        lab.exec("frozen", "files", "setsid sh -c '" + Ticks.loop("/data/log") + "' </dev/null >/dev/null 2>&1 &");
         user.useJobs("pause: true, maxPause: 20s, ", "");
 
         Process backup = user.start("backup", "create", "--output=json");
@@ -150,6 +148,8 @@ final class JobsOnHostTest {
         Supplier<String> size = () -> worker.shell("wc -c " + VolumeLab.LOCAL_PATH + "/*_frozen_data/log");
         String before = size.get();
         Wait.until(TIMEOUT, () -> !size.get().equals(before), () -> new LabException("the Pod stays frozen"));
+        System.out.println(
+                "stopped for " + Ticks.longestStop(worker, VolumeLab.LOCAL_PATH + "/*_frozen_data/log") + " of 20 s");
         backup.waitFor();
         assertThat(user.output()).doesNotContain("\"paused\"").containsAnyOf("\"live\"", "job-lost");
         assertThat(lab.cluster()

@@ -15,6 +15,7 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Ticks;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.problem.Problem;
@@ -62,6 +63,7 @@ final class PauseTest {
     private static final Duration BUDGET = Duration.ofMinutes(2);
 
     private static final Duration SHORT_BUDGET = Duration.ofSeconds(4);
+    private static final String TICKS = "/run/ticks";
     private static final String MEMBER = "0123456789abcdef";
 
     /** Writes a counter to 40 files in order, so that at any instant it falls at most once from the first to the last. */
@@ -124,6 +126,8 @@ final class PauseTest {
                 directory,
                 "mkdir -p %s; setsid -f sh -c 'echo $$ >%1$s/cgroup.procs; %s' </dev/null >/dev/null 2>&1"
                         .formatted(group + "/" + below, WRITER));
+        node.shell("rm -f %s; setsid -f sh -c 'echo $$ >%s/cgroup.procs; %s' </dev/null >/dev/null 2>&1"
+                .formatted(TICKS, group + "/" + below, Ticks.loop(TICKS)));
         awaitWriting(directory);
         return directory;
     }
@@ -316,6 +320,7 @@ final class PauseTest {
             lab.reconnect();
         }
         assertThat(frozenGroups()).isEmpty();
+        System.out.printf("stopped for %s of %s after: %s%n", Ticks.longestStop(node, TICKS), SHORT_BUDGET, harm);
     }
 
     @Test
@@ -400,6 +405,7 @@ final class PauseTest {
                     .satisfies(hasProblem(TreeMessage.PAUSE_FAILED));
             assertThat(pause.length()).isPositive();
             awaitWriting(path);
+            System.out.println("stopped for " + Ticks.longestStop(node, TICKS) + " with a full disk");
         } finally {
             node.shell("umount --lazy /var/lib");
         }

@@ -9,6 +9,7 @@ import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.Ticks;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.Postgres;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -290,6 +292,11 @@ final class DatabasesTest {
         String frozen =
                 "grep -rqsxE 'FROZEN|1' --include=freezer.state --include=cgroup.freeze /sys/fs/cgroup/*/kubepods /sys/fs/cgroup/kubepods";
         String staged = "ls -l /proc/[0-9]*/fd 2>/dev/null | grep -q jangada-pause";
+        ALL.forEach(bank -> lab.exec(
+                BANK,
+                bank.pod(),
+                "setsid sh -c 'echo $$ >/tmp/ticking; %s' </dev/null >/dev/null 2>&1 &"
+                        .formatted(Ticks.loop("/sockets/ticks-" + bank.workload()))));
         try (ChildJvm run = backups.start("backup", "create", "--no-etcd", "--no-hosts", "--volumes")) {
             node.shell("until " + frozen + "; do [ $((tries += 1)) -lt 10000 ]; sleep 0.01; done");
             run.kill();
@@ -299,13 +306,17 @@ final class DatabasesTest {
                 Duration.ofMinutes(1),
                 () -> node.run("sh", "-c", frozen + " || " + staged).exit() != 0,
                 () -> new LabException("a Pod stays frozen, or its data staged"));
+        System.out.println("stopped for "
+                + ALL.stream()
+                        .map(bank -> Ticks.longestStop(node, "/run/bank/bank/ticks-" + bank.workload()))
+                        .toList());
+        ALL.forEach(bank -> lab.exec(BANK, bank.pod(), "kill $(cat /tmp/ticking)"));
         assertThat(field(backup(), "consistency")).containsOnly("paused");
     }
 
     @Test
     @Order(6)
     void aStandbyIsCopiedInBackupMode() throws IOException {
-
         lab.apply("standby", """
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
             ---
@@ -339,5 +350,36 @@ final class DatabasesTest {
                         "standby", "standby", "psql -qAt -c 'SELECT sum(balance), pg_is_in_recovery() FROM accounts'"))
                 .isEqualTo("20000000|t\n");
         lab.deleteNamespace("standby");
+    }
+
+    @Test
+    @Order(7)
+    void aDumpProtectsOnlyWhatItHas() throws IOException {
+        Consumer<String> sql = statement ->
+                lab.exec(BANK, "mariadb-0", "MYSQL_PWD=$(cat /secret/password) mariadb -u root -e '" + statement + "'");
+        sql.accept("CREATE TABLE bank.notes (text text) ENGINE=MyISAM");
+        lab.exec(
+                BANK,
+                "mariadb-0",
+                "setsid sh -c 'touch /data/app.db; while [ -e /data/app.db ]; do date >>/data/app.db-wal; sleep 0.02; done' </dev/null >/dev/null 2>&1 &");
+        volumes(
+                SLOW
+                        + ", databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/*-postgres-0, bank/data-mo*, bank/data-v*, bank/data-s*]");
+
+        Map<String, JsonNode> stored = backup();
+
+        lab.exec(BANK, "mariadb-0", "rm /data/app.db");
+        assertThat(stored).containsOnlyKeys("data-mariadb-0", "mariadb-0.pod");
+        assertThat(field(stored, "unprotected")).containsExactlyInAnyOrder("true", "false");
+        assertThat(backups.run("volumes", "load", "bank/mariadb-0.pod", "--dry-run")
+                        .err())
+                .containsIgnoringWhitespaces("may be from different times");
+
+        // The client of the transfers is root, which may write to a replica.
+        sql.accept("SET GLOBAL read_only = 1");
+        CliResult refused = backups.run("volumes", "load", "bank/mariadb-0.pod", "--yes");
+        sql.accept("SET GLOBAL read_only = 0");
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("This server is read-only");
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DumpFormat;
@@ -20,12 +21,14 @@ import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
+import dev.jangada.volumes.store.VolumeRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,6 +39,7 @@ public final class LoadDump implements AutoCloseable {
     private final VolumeBackup backup;
     private final VolumeContent content;
     private final StoredDump dump;
+    private final List<Remark> warnings;
     private final Optional<RepositoryLock> lock;
     private final DumpFormat format;
     private final Container container;
@@ -64,7 +68,9 @@ public final class LoadDump implements AutoCloseable {
         }
         this.backup = backup;
         this.content = volumes.store().content(backup);
-        this.dump = volumes.store().record(backup).dumps().getFirst();
+        VolumeRecord record = volumes.store().record(backup);
+        this.dump = record.dumps().getFirst();
+        this.warnings = record.warnings();
         this.target = cluster.sources().openLive(to.cluster());
         Optional<RepositoryLock> taken = Optional.empty();
         try {
@@ -125,6 +131,11 @@ public final class LoadDump implements AutoCloseable {
 
     public VolumeBackup backup() {
         return backup;
+    }
+
+    /** What was suspicious about the dump when it was made. */
+    public List<Remark> warnings() {
+        return warnings;
     }
 
     /** The name of the database product. */

@@ -47,7 +47,8 @@ public enum AnnotationMessage implements Message {
     BACKUP_MODE_DISK,
     BACKUP_MODE_LOG_LOST,
     LOAD_REFUSED,
-    LOAD_FAILED;
+    LOAD_FAILED,
+    DUMP_SPANS_TIME;
 
     /** The warnings about a live database differ only in their advice. */
     @Override

@@ -24,6 +24,9 @@ final class DumpContent {
     private static final Pattern COMPRESSED_NOTHING = Pattern.compile(
             "425a68..177245385090.{8}|fd377a585a00.{52}|28b52ffd.{4}010000(.{8})?|04224d18.{6}0{8}(.{8})?");
 
+    /** What {@code database.sh} prints if the server cannot give a dump of one instant. */
+    private static final String SPANS_TIME = "jangada: not from one instant";
+
     private final String pod;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
     private long bytes;
@@ -75,8 +78,12 @@ final class DumpContent {
     /** What is suspicious about a dump that has ended. */
     List<LocalizedMessage> warnings(OptionalLong previousBytes) {
         var warnings = new ArrayList<LocalizedMessage>();
-        if (!errors.isEmpty()) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, pod, errors));
+        if (errors.contains(SPANS_TIME)) {
+            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_SPANS_TIME, pod));
+        }
+        String others = errors.replace(SPANS_TIME, "").strip();
+        if (!others.isEmpty()) {
+            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, pod, others));
         }
         if (bytes * 2 < previousBytes.orElse(0)) {
             warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));

@@ -8,6 +8,11 @@ refuse() {
   exit 90
 }
 
+# DumpContent turns this line into a warning.
+spans_time() {
+  echo 'jangada: not from one instant' >&2
+}
+
 # Prints the first of some variables that is set, or the file that it names with the suffix _FILE.
 first_of() {
   for name; do
@@ -112,6 +117,9 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     dump=$(program mariadb-dump mysqldump) || exit
     set -- -u root --all-databases --single-transaction --routines --events --hex-blob --skip-add-locks --flush-privileges
     ! "$dump" --help | grep -q set-gtid-purged || set -- "$@" --set-gtid-purged=OFF
+    outside_transactions=$("$client" -u root -Ne "SELECT 1 FROM information_schema.tables WHERE engine IN ('MyISAM', 'Aria', 'MRG_MyISAM', 'ARCHIVE', 'CSV')
+      AND table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') LIMIT 1" </dev/null)
+    [ -z "$outside_transactions" ] || spans_time
     exec "$dump" "$@"
     ;;
   mysql-check)
@@ -130,7 +138,7 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     program mongodump >/dev/null
     # Only a replica set has an oplog. A single server has no transactions either. That is noticed before anything is printed.
     run_mongo mongodump --oplog && exit
-    case $log in *'error getting oplog start'* | *'error finding oplog'*) run_mongo mongodump && exit ;; esac
+    case $log in *'error getting oplog start'* | *'error finding oplog'*) run_mongo mongodump && spans_time && exit ;; esac
     mongo_failed
     ;;
   mongo-check) program mongorestore >/dev/null ;;

@@ -52,4 +52,10 @@ class DumpContentTest {
                 .containsExactly(
                         LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
     }
+
+    @Test
+    void aBuiltInDumpThatIsNotFromOneInstantIsAWarningOfItsOwn() {
+        assertThat(ended("31", "jangada: not from one instant").warnings(OptionalLong.empty()))
+                .containsExactly(LocalizedMessage.of(AnnotationMessage.DUMP_SPANS_TIME, "shop/db-0"));
+    }
 }

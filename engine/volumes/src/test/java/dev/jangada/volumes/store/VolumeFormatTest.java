@@ -20,6 +20,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The golden repository of {@code docs/design/volume-format.md} stays readable, and the writer still produces its records. */
 class VolumeFormatTest {
@@ -119,5 +121,22 @@ class VolumeFormatTest {
 
     private static VolumeRecord read(JsonNode json) {
         return RecordJson.readRecord(new Id(0, 0, 0, 0), new ByteArrayInputStream(Json.bytes(json)));
+    }
+
+    /** To release 1.0.0, a record with a consistency that it does not know is damaged. */
+    @ParameterizedTest
+    @ValueSource(strings = {"paused", "backup_mode"})
+    void aNewConsistencyIsStoredAsASnapshotForEarlierReleases(String code) throws IOException {
+        var record = (ObjectNode) json("volume.json");
+        VolumeRecord newer = read(record.put("consistency", "snapshot").put("exactConsistency", code));
+        var origin = new Origin("production", Optional.empty(), Optional.empty(), "test");
+
+        assertThat(newer.summary().consistency().storedCode()).isEqualTo(code);
+        assertThat(Json.mapper().readTree(RecordJson.write(newer))).isEqualTo(record);
+        assertThat(VolumeBackup.snapshot(origin, newer, new Id(0, 0, 0, 0), Optional.empty(), Optional.empty())
+                        .tags())
+                .contains("consistency=snapshot", "exact-consistency=" + code);
+        assertThat(read(record.put("exactConsistency", "later")).summary().consistency())
+                .isEqualTo(Consistency.SNAPSHOT);
     }
 }

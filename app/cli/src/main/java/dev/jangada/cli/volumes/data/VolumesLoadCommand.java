@@ -71,6 +71,7 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                 if (!output.isJson()) {
                     printPlan(load);
                 }
+                load.warnings().forEach(warning -> terminal.warn(warning.localized()));
                 if (!dryRun.isOn()) {
                     Confirmation.requireWord(jangada, load.container().pod(), VolumeDataMessage.LOAD_ASK);
                     try (Progress progress = Progress.start(terminal)) {

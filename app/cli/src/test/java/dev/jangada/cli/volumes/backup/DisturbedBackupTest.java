@@ -287,14 +287,14 @@ final class DisturbedBackupTest {
         assertThat(leftovers()).isEmpty();
     }
 
-    @Test
-    void theSnapshotsOfOnePodAreTakenInOnePause() throws IOException {
+    /** Starts the Pod {@code db} with the PVCs {@code a}, {@code b} and {@code c}. PostgreSQL seems to have its data in one, and its log in the next. */
+    private void database(String storageClass, String script) {
         String claim =
                 "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: %s, resources: {requests: {storage: 1Gi}}}}\n---\n";
         lab.apply(
                 SHOP,
-                claim.formatted("a", "fake-csi")
-                        + claim.formatted("b", "fake-csi")
+                claim.formatted("a", storageClass)
+                        + claim.formatted("b", storageClass)
                         + claim.formatted("c", "local-path")
                         + """
             apiVersion: v1
@@ -305,11 +305,28 @@ final class DisturbedBackupTest {
               containers:
                 - name: app
                   image: %s
-                  command: [sh, -c, 'touch /a/PG_VERSION; mkdir /b/archive_status; n=1000; while usleep 5000; do n=$((n+1)); for v in a b c; do echo $n 1<>/$v/n; done; done']
+                  command: [sh, -c, 'touch /a/PG_VERSION; mkdir /b/archive_status; %s']
                   volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: c, mountPath: /c}]
               volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: {claimName: b}}, {name: c, persistentVolumeClaim: {claimName: c}}]
-            """.formatted(VolumeLab.SHELL_IMAGE));
+            """.formatted(VolumeLab.SHELL_IMAGE, script));
         lab.awaitReady(SHOP, "db");
+    }
+
+    @Test
+    void aStoppedDatabaseOnTwoVolumesIsProtectedWithoutAPause() {
+        database("local-path", "echo 1 >/b/log; sleep 9999");
+        lab.exec(SHOP, "db", "until [ -e /b/log ]; do usleep 10000; done");
+        lab.kubectl("delete", "pod", "db", "-n", SHOP);
+
+        assertThat(fields(backup(0).path("stored"), "name", "consistency", "unprotected"))
+                .containsExactly("a unchanged false", "b unchanged false", "c unchanged false");
+    }
+
+    @Test
+    void theSnapshotsOfOnePodAreTakenInOnePause() throws IOException {
+        database(
+                "fake-csi",
+                "n=1000; while usleep 5000; do n=$((n+1)); for v in a b c; do echo $n 1<>/$v/n; done; done");
         assertThat(fields(backup(0).path("stored"), "name", "method", "consistency", "unprotected"))
                 .containsExactly("a snapshot live true", "b snapshot live true", "c files live false");
 

@@ -37,7 +37,7 @@ import java.util.Optional;
 
 /**
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
- * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps.
+ * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
  */
 record StoredVolumes(BackupFixture fixture, Selection selection) {
 
@@ -101,7 +101,8 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
                                             origin,
                                             VolumeName.parse(name).orElseThrow(),
                                             started,
-                                            warnings))
+                                            warnings,
+                                            volumes.stream().anyMatch(each -> each.endsWith(".pod"))))
                                     .toList(),
                             gaps.stream()
                                     .map(name -> new VolumeRun.Missing(
@@ -118,8 +119,15 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
     }
 
     private static VolumeRun.Stored write(
-            VolumeStore store, Origin origin, VolumeName name, Instant started, List<Remark> warnings) {
-        boolean isDump = name.name().endsWith(".statefulset");
+            VolumeStore store,
+            Origin origin,
+            VolumeName name,
+            Instant started,
+            List<Remark> warnings,
+            boolean hasBuiltInDump) {
+        boolean isDump = name.name().contains(".");
+        Optional<String> database =
+                Optional.of("MongoDB").filter(_ -> name.name().matches("mongo|.*\\.pod"));
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
         var file = new NodeAttributes(0640, started, started, started, 999, 2000, "", "");
@@ -139,12 +147,17 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
             var summary = new VolumeSummary(
                     name,
                     isDump ? VolumeMethod.DUMP : VolumeMethod.FILES,
-                    isDump ? Consistency.DUMP : Consistency.LIVE,
+                    isDump
+                            ? Consistency.DUMP
+                            : database.isPresent() && !hasBuiltInDump ? Consistency.PAUSED : Consistency.LIVE,
                     !isDump,
                     started,
                     started.plus(READING),
                     isDump ? 1 : 3,
-                    motd.length + (isDump ? 0 : LOGO.length));
+                    motd.length + (isDump ? 0 : LOGO.length),
+                    Duration.ZERO,
+                    database,
+                    false);
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
             return writer.finish(VolumeRecord.withoutClaim(summary, "node1", dumps, warnings));

@@ -12,6 +12,7 @@ import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
+import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -19,6 +20,7 @@ import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +116,26 @@ class VolumeDataCommandsTest {
                 .contains(in(UPLOADS, 1));
         assertThat(listed("uploads", "-n", "shop")).containsExactly(in(UPLOADS, 0), in(UPLOADS, 1), in(UPLOADS, 2));
         assertThat(fixture.must("volumes", "list")).contains("live, with hooks", "The node is down.");
+    }
+
+    /** Loading a dump of yesterday over the files of today would lose a day. */
+    @Test
+    void aBuiltInDumpIsNamedOnlyWithTheFilesOfItsRun() {
+        var stored = new StoredVolumes(fixture);
+        Supplier<List<String>> dumps = () -> {
+            try (Repository repository = stored.open()) {
+                var store = new VolumeStore(repository);
+                Optional<String> cluster = Optional.of("cais");
+                return new SourceVolumes(repository, store, cluster, store.catalog(cluster), new AsOf.Newest())
+                        .dumps().stream().map(dump -> dump.name().toString()).toList();
+            }
+        };
+
+        var _ = stored.backUp(NOW.minus(Duration.ofHours(2)), List.of("shop/mongo", "shop/mongo-0.pod"), List.of());
+        assertThat(dumps.get()).containsExactly(DUMP, "shop/mongo-0.pod");
+
+        var _ = stored.backUp(NOW.minus(Duration.ofHours(1)), List.of("shop/mongo"), List.of());
+        assertThat(dumps.get()).containsExactly(DUMP);
     }
 
     @Test
