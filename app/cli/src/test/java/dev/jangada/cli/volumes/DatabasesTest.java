@@ -117,8 +117,9 @@ final class DatabasesTest {
         return namespace;
     }
 
+    /** Waits, because a PVC that disappears during the next backup would be a gap. */
     private void delete(String namespace) {
-        lab.kubectl("delete", "statefulsets,pvc", "--all", "-n", namespace, "--wait=false");
+        lab.kubectl("delete", "statefulsets,pvc", "--all", "-n", namespace);
     }
 
     private JsonNode status() {
