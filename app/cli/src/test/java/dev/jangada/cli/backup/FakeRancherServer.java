@@ -61,12 +61,13 @@ final class FakeRancherServer implements AutoCloseable {
                 () -> new IllegalStateException("kine does not serve " + key));
     }
 
-    /** Replaces k3s by RKE2 in {@code /srv/rke2}, whose etcd starts from a snapshot. */
+    /** Replaces k3s by RKE2 in {@code /srv/rke2}, whose etcd starts from a snapshot. Its settings are JSON, as Rancher writes them, and in an unusual place. */
     void installRke2(Path snapshot) throws IOException {
         String server = "/srv/rke2/server";
         host.shell(
                 "systemctl disable --now k3s || :; rm -rf /etc/systemd/system/k3s.service /etc/rancher /var/lib/rancher");
-        host.write("/etc/rancher/rke2/config.yaml.d/10-data.yaml", "data-dir: \"/srv/rke2\"\r\n");
+        host.write("/etc/default/rke2-server", "RKE2_CONFIG_FILE=/opt/rke2.yaml\n");
+        host.write("/opt/rke2.yaml.d/50-rancher.yaml", "{\n  \"data-dir\": \"/srv/rke2\",\n  \"cni\": \"calico\"\n}\n");
         Authority authority = hosts.etcdAuthority();
         Identity member = authority.server("etcd", host.address(), "127.0.0.1");
         Identity client = authority.client("etcd-client");
@@ -100,7 +101,7 @@ final class FakeRancherServer implements AutoCloseable {
         host.write("/etc/rancher/node/password", "of the node");
         host.write(
                 "/etc/systemd/system/" + service + ".service",
-                "[Service]\nExecStart=" + command + "\n[Install]\nWantedBy=multi-user.target\n");
+                "[Service]\nEnvironmentFile=-/etc/default/%N\nExecStart=" + command + "\n[Install]\nWantedBy=multi-user.target\n");
         host.shell(
                 "mkdir -p %1$s/db; ln -s %1$s/token %1$s/agent-token; systemctl daemon-reload; systemctl enable --now %2$s"
                         .formatted(server, service));

@@ -96,6 +96,20 @@ final class PlatformAdviceTest {
         }
     }
 
+    /** Continuous backup needs endpoints, so no program has made the snapshot. */
+    @Test
+    void theProcedureOfTalosIsPrintedWhenTheClusterIsDown(@TempDir Path folder) throws IOException {
+        BackupFixture fixture;
+        try (ControlPlane cluster = ControlPlane.start(options -> options.withoutControllerManager())) {
+            node(cluster, "", "Talos (v1.13.0)");
+            fixture = BackupFixture.onDirectory(folder, cluster);
+            fixture.init();
+            fixture.must("backup", "create");
+        }
+
+        assertThat(fixture.must("recover", "plan")).containsIgnoringWhitespaces("bootstrap --recover-from=", "wipe ETCD instead");
+    }
+
     private static void node(ControlPlane cluster, String labels, String system) throws IOException {
         cluster.api().post("/api/v1/nodes", Json.mapper().readTree("""
                 {"apiVersion":"v1","kind":"Node","metadata":{"name":"only","labels":{%s}},

@@ -1,5 +1,8 @@
 package dev.jangada.cli.backup;
 
+import java.util.stream.Collectors;
+import dev.jangada.lab.CommandResult;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -100,7 +103,7 @@ final class RancherTest {
                 .contains("SQLite database in place of");
     }
 
-    private static void assertEtcdIsBackedUp(BackupFixture fixture, SystemdHost host) {
+    private static void assertEtcdIsBackedUp(BackupFixture fixture, SystemdHost host) throws IOException {
         long revision = fixture.create().path("revision").asLong();
         assertCommon(fixture, "etcd");
 
@@ -121,6 +124,30 @@ final class RancherTest {
 
         host.shell("systemctl stop rke2-server");
         assertThat(findings(fixture)).contains("host-service");
+        assertANewHostGetsItsOptionsBack(fixture, host, exported);
+
+        host.shell("rm -r /opt/rke2.yaml.d");
+        CliResult lost = fixture.run("backup", "create");
+        assertThat(lost.code()).isEqualTo(3);
+        assertThat(lost.err()).contains("/var/lib/rancher/rke2/server/db");
+    }
+
+    private static void assertANewHostGetsItsOptionsBack(BackupFixture fixture, SystemdHost host, Path exported) throws IOException {
+        String options = "/etc/systemd/system/rke2-server.service /etc/default/rke2-server /opt/rke2.yaml.d /etc/rancher";
+        String before = files(host, options);
+        String commands = BackupFixture.json(fixture.must("recover", "plan", "-o", "json"))
+                .at("/ownProcedure/steps/1/commands")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.joining("\n"));
+        Path archive = exported.resolveSibling("exported.tar");
+        var _ = CommandResult.of(List.of("tar", "-C", exported.toString(), "-cf", archive.toString(), "hosts"), new byte[0]).orFail();
+        var _ = host.run(Files.readAllBytes(archive), "sh", "-c", "mkdir /root/jangada-recovery && tar -C /root/jangada-recovery -x").orFail();
+        host.shell("rm -r " + options);
+
+        host.shell(commands);
+
+        assertThat(files(host, options)).isEqualTo(before);
     }
 
     private static void assertCommon(BackupFixture fixture, String store) {

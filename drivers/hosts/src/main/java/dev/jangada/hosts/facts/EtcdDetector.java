@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.Distribution;
 import dev.jangada.hosts.HostLocation;
 import dev.jangada.hosts.facts.UnitFiles.Setting;
-import dev.jangada.hosts.inventory.ansible.ShellWords;
-import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -75,12 +73,12 @@ final class EtcdDetector {
             return Optional.empty();
         }
         Setting start = commands.getLast();
-        List<String> command = words(start.value().replaceFirst("^[-@:+!]*", ""));
+        List<String> command = UnitFiles.words(start.value().replaceFirst("^[-@:+!]*", ""));
         String program = command.isEmpty() ? "" : command.getFirst();
         String wrapper = files.getOrDefault(program, "");
         if (wrapper.contains(" run ")) {
             List<String> run =
-                    words(wrapper).stream().filter(word -> !word.equals("$@")).toList();
+                    UnitFiles.words(wrapper).stream().filter(word -> !word.equals("$@")).toList();
             return Optional.of(container(name, run, command, program));
         }
         if (command.contains("run")) {
@@ -89,7 +87,7 @@ final class EtcdDetector {
         var parameters = new EtcdParameters();
         unit.all("Environment").forEach(setting -> {
             var variables = new HashMap<String, String>();
-            words(setting.value()).forEach(word -> variables.putAll(EnvironmentFile.parse(word)));
+            UnitFiles.words(setting.value()).forEach(word -> variables.putAll(EnvironmentFile.parse(word)));
             parameters.variables(variables, setting.file());
         });
         unit.all("EnvironmentFile")
@@ -187,15 +185,5 @@ final class EtcdDetector {
             }
         });
         return mounts;
-    }
-
-    /** The words of a command. A script may have more quotation marks than a command, so what is not closed is taken as it is. */
-    private static List<String> words(String text) {
-        String command = text.replace("\\\n", " ");
-        try {
-            return ShellWords.of(command);
-        } catch (Problem notClosed) {
-            return List.of(command.strip().split("\\s+"));
-        }
     }
 }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,27 +98,28 @@ public record HostFacts(
         }
     }
 
+        private record Output(FactsReport report, Optional<Duration> clockAhead) {}
+
     private static HostFacts read(ConnectedHost host, Duration limit, Optional<Problem> withoutRoot) {
-        String mark = UUID.randomUUID().toString();
+        Output output = RancherInstallation.followSettings(arguments -> run(host, limit, arguments), Output::report);
+        return of(output.report(), output.clockAhead(), withoutRoot);
+    }
+
+    private static Output run(ConnectedHost host, Duration limit, List<String> arguments) {
         var output = new LimitedOutput(host, SCRIPT);
         var clock = new ClockMeasurement(Clock.systemUTC(), output);
-        Command script = Command.of(
-                        "sh",
-                        "-c",
-                        RancherInstallation.FUNCTION + HostScript.text(HostFacts.class, SCRIPT),
-                        SCRIPT,
-                        mark)
+        Command script = RancherInstallation.command(RancherInstallation.FUNCTION + HostScript.text(HostFacts.class, SCRIPT), SCRIPT, arguments)
                 .withInput(clock::input)
                 .within(limit);
         CommandResult result = host.run(script, clock);
-        var report = new FactsReport(mark, output.toString(StandardCharsets.UTF_8));
+        var report = new FactsReport(arguments.getFirst(), output.toString(StandardCharsets.UTF_8));
         if (!report.isWhole()) {
             throw new Problem(ExitCode.FAILED, FactsMessage.NO_FACTS, host.name(), result.lastError(), result.exit());
         }
-        return of(report, clock.ahead(), withoutRoot);
+        return new Output(report, clock.ahead());
     }
 
-    /**
+/**
      * Parses a recorded output of the script that {@link #read} runs as root.
      *
      * @param mark the argument that the script was given
@@ -132,7 +132,7 @@ public record HostFacts(
         List<String> os = report.lines("os");
         String name = FactsReport.value(os, "PRETTY_NAME");
         List<HostService> services = HostService.parse(report);
-        Optional<RancherInstallation> rancher = RancherInstallation.parse(report.lines("rancher"));
+        Optional<RancherInstallation> rancher = RancherInstallation.parse(report);
         // RKE2 writes its static Pods again at every start, and that of etcd names only a file of settings.
         Manifests manifests = Manifests.parse(rancher.isPresent() ? Map.of() : report.parts("manifest "));
         List<EtcdDetector.Detected> etcd = EtcdDetector.detect(report.files(), manifests);

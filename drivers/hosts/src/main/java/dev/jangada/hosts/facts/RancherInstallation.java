@@ -1,10 +1,10 @@
 package dev.jangada.hosts.facts;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
-import dev.jangada.hosts.HostPath;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.kube.model.yaml.KubeYaml;
@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
  *
  * @param platform {@link Platform#K3S} or {@link Platform#RKE2}
  * @param store where this host keeps the cluster's data; empty on an agent, on a server without data, and without root's rights
+ * @param optionFiles its unit, environment files and settings, which can be outside {@link #SETTINGS}
  */
-public record RancherInstallation(Platform platform, String dataDirectory, Optional<Store> store) {
+public record RancherInstallation(Platform platform, String dataDirectory, Optional<Store> store, List<String> optionFiles) {
 
     /** The settings and units of servers and agents. */
     public static final List<String> SETTINGS = Stream.concat(
@@ -56,33 +58,51 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
 
     /** An installation in the default data directory. */
     public static RancherInstallation standard(Platform platform) {
-        return new RancherInstallation(platform, "/var/lib/rancher/" + platform.code(), Optional.empty());
+        return new RancherInstallation(platform, "/var/lib/rancher/" + platform.code(), Optional.empty(), List.of());
     }
 
     /**
-     * Looks only for k3s and RKE2, which is faster than {@link HostFacts#read}.
+          * Looks only for k3s and RKE2, which is faster than {@link HostFacts#read}.
      *
      * @throws Problem if the connection is lost
      */
     public static Optional<RancherInstallation> on(ConnectedHost host) {
-        return parse(host.run(Command.of("sh", "-c", FUNCTION + "rancher", "rancher.sh"))
-                .text()
-                .lines()
-                .toList());
+        return parse(followSettings(
+                arguments -> new FactsReport(
+                        arguments.getFirst(),
+                        host.run(command(FUNCTION + "rancher \"$@\"", "rancher.sh", arguments)).text()),
+                report -> report));
     }
 
-    static Optional<RancherInstallation> parse(List<String> lines) {
-        String data = FactsReport.value(lines, "DATA");
-        Optional<Store> store = Stream.of(Store.values())
-                .filter(one -> one.name().equalsIgnoreCase(FactsReport.value(lines, "STORE")))
-                .findFirst();
+    /** The command line for a script that calls the function. */
+    static Command command(String script, String name, List<String> arguments) {
+        return Command.of(Stream.concat(Stream.of("sh", "-c", script, name), arguments.stream()).toArray(String[]::new));
+    }
+
+    /** Runs such a script again if its unit names another configuration file, and once more if that names another data directory. */
+    static <T> T followSettings(Function<List<String>, T> script, Function<T, FactsReport> output) {
+        List<String> mark = List.of(UUID.randomUUID().toString());
+        T result = script.apply(mark);
+        for (int run = 0; run < 2; run++) {
+            Optional<List<String>> places = new RancherSettings(output.apply(result)).otherPlaces();
+            if (places.isPresent()) {
+                result = script.apply(Stream.concat(mark.stream(), places.get().stream()).toList());
+            }
+        }
+        return result;
+    }
+
+    static Optional<RancherInstallation> parse(FactsReport report) {
         return Stream.of(Platform.K3S, Platform.RKE2)
-                .filter(platform -> platform.code().equals(FactsReport.value(lines, "NAME")) && HostPath.isSafe(data))
+                .filter(platform -> platform.code().equals(FactsReport.value(report.lines("rancher"), "NAME")))
                 .findFirst()
-                .map(platform -> new RancherInstallation(platform, data, store));
+                .map(platform -> {
+                    var settings = new RancherSettings(report);
+                    return new RancherInstallation(platform, settings.dataDirectory(), settings.store(), settings.files());
+                });
     }
 
-    /** The systemd service of a server. */
+/** The systemd service of a server. */
     public String service() {
         return platform == Platform.K3S ? "k3s" : "rke2-server";
     }
@@ -99,6 +119,11 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
     /** The API server's EncryptionConfiguration, which only exists if Secrets are encrypted. */
     public String encryptionFile() {
         return serverDirectory() + "/cred/encryption-config.json";
+    }
+
+    /** Whether a new host needs a file or directory of the old one before the server starts. The others are in the datastore. */
+    public boolean isNeededToStart(String path) {
+        return SETTINGS.contains(path) || optionFiles.contains(path) || path.equals(serverDirectory() + "/manifests");
     }
 
     /** What a backup takes from the data directory: no database, images or programs. */

@@ -1,5 +1,7 @@
 package dev.jangada.hosts.facts;
 
+import dev.jangada.problem.Problem;
+import dev.jangada.hosts.inventory.ansible.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ final class UnitFiles {
 
     private void read(String path, String text) {
         for (String line :
-                text.replaceAll("\\\\\\n\\s*", " ").lines().map(String::strip).toList()) {
+                text.replaceAll("\\\\\\r?\\n\\s*", " ").lines().map(String::strip).toList()) {
             int equals = line.indexOf('=');
             if (equals <= 0 || line.charAt(0) == '#' || line.charAt(0) == ';') {
                 continue;
@@ -57,4 +59,15 @@ final class UnitFiles {
     List<Setting> all(String name) {
         return settings.stream().filter(setting -> setting.name().equals(name)).toList();
     }
+
+    /** The words of a command. A script may have more quotation marks than a command, so what is not closed is taken as it is. */
+    static List<String> words(String text) {
+        String command = text.replace("\\\n", " ");
+        try {
+            return ShellWords.of(command);
+        } catch (Problem notClosed) {
+            return List.of(command.strip().split("\\s+"));
+        }
+    }
+
 }

@@ -1,6 +1,6 @@
 # Prints what this host is and how it does. It changes nothing. Without root's rights, files that only root can read are left out.
 # It follows rancher.sh, and calls its function.
-# Argument: MARK, a random word. A line "MARK NAME" begins each part of the output.
+# Arguments: MARK, a random word, and the others of that function. A line "MARK NAME" begins each part of the output.
 # Input: one line, after the first date. The second date was read between that line and its own arrival.
 mark=$1
 set -f
@@ -55,12 +55,9 @@ for name in kubelet containerd crio docker; do
 done
 
 places='/ /var /var/lib/etcd /var/lib/etcd-events /var/lib/kubelet /var/lib/containerd /var/lib/docker /var/lib/containers'
-part rancher
-installed=$(rancher)
+installed=$(rancher "$@")
 printf '%s\n' "$installed"
-data=$(printf '%s\n' "$installed" | sed -n 's/^DATA=//p')
-[ -z "$data" ] || file "$data/server/db/etcd/config"
-places="$places $data"
+places="$places $(printf '%s\n' "$installed" | sed -n '/^DATA=/{s///p;q;}')"
 for unit in etcd etcd-events; do
   files=$(timeout 5 systemctl show -p FragmentPath -p DropInPaths "$unit.service" 2>/dev/null | sed 's/^[^=]*=//')
   [ -n "$files" ] || continue

@@ -11,8 +11,9 @@ import java.util.Optional;
  *
  * @param encryption the API server's keys, {@link EncryptionConfiguration#NONE} if there are none
  * @param prefix the API server's {@code --etcd-prefix}; detected if empty
+ * @param archive the user's program, if the snapshot comes from elsewhere; k0s needs its archive nevertheless
  */
-public record EtcdSnapshotRequest(Source source, EncryptionConfiguration encryption, Optional<String> prefix) {
+public record EtcdSnapshotRequest(Source source, EncryptionConfiguration encryption, Optional<String> prefix, Optional<SnapshotProducer> archive) {
 
     /** Where a snapshot comes from. */
     public sealed interface Source {}
@@ -30,6 +31,6 @@ public record EtcdSnapshotRequest(Source source, EncryptionConfiguration encrypt
     /** A request to a running etcd. */
     public EtcdSnapshotRequest(
             EtcdClient client, Optional<Endpoint> from, EncryptionConfiguration encryption, Optional<String> prefix) {
-        this(new FromEtcd(client, from), encryption, prefix);
+        this(new FromEtcd(client, from), encryption, prefix, Optional.empty());
     }
 }

@@ -98,6 +98,11 @@ public final class ImportedSnapshot implements TakenSnapshot {
         }
     }
 
+    /** Whether the program's output was an archive, which is stored too. */
+    public boolean hasArchive() {
+        return files.containsKey(BackupLayout.ARCHIVE);
+    }
+
     private boolean isSqlite() {
         return files.containsKey(BackupLayout.SQLITE);
     }

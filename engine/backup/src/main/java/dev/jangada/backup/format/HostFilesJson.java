@@ -39,6 +39,7 @@ final class HostFilesJson {
                     .put("dataDirectory", server.installation().dataDirectory())
                     .put("token", code(server.token()));
             server.installation().store().ifPresent(store -> json.put("store", code(store)));
+            server.installation().optionFiles().forEach(file -> json.withArrayProperty("optionFiles").add(file));
         }
     }
 
@@ -58,7 +59,8 @@ final class HostFilesJson {
                 new RancherInstallation(
                         withCode(Platform.values(), json.path("distribution")).orElseThrow(),
                         json.required("dataDirectory").asText(),
-                        withCode(RancherInstallation.Store.values(), json.path("store"))),
+                        withCode(RancherInstallation.Store.values(), json.path("store")),
+ json.path("optionFiles").valueStream().map(JsonNode::asText).toList()),
                 withCode(BackedUpServer.Token.values(), json.path("token")).orElse(BackedUpServer.Token.UNKNOWN));
     }
 

@@ -91,8 +91,8 @@ final class HostPaths {
     /** {@link #ALL}, and the settings and certificates that etcd and the API server are configured to read from other places. */
     static List<String> of(HostFacts facts) {
         if (facts.rancher().isPresent()) {
-            return Stream.concat(ALL.stream(), facts.rancher().get().serverFiles().stream())
-                    .toList();
+            RancherInstallation rancher = facts.rancher().get();
+            return with(Stream.concat(rancher.serverFiles().stream(), rancher.optionFiles().stream()));
         }
         Stream<String> settings = Stream.concat(
                 facts.etcd().stream()
@@ -111,9 +111,12 @@ final class HostPaths {
                 .filter(flag -> flag.getKey()
                         .matches("(?!log-file|encryption-provider-config|.*(ca|cert|key)-file).*-(file|config)"))
                 .map(Map.Entry::getValue);
-        Stream<String> elsewhere = Stream.of(
-                        settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
-                .flatMap(paths -> paths)
+                return with(Stream.of(settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
+                .flatMap(paths -> paths));
+    }
+
+    private static List<String> with(Stream<String> others) {
+        Stream<String> elsewhere = others
                 .filter(path -> path.startsWith("/") && !path.startsWith("/run/") && HostPath.isSafe(path))
                 .filter(path -> ALL.stream().noneMatch(known -> HostPath.isBelow(known, path)))
                 .distinct()
@@ -121,7 +124,7 @@ final class HostPaths {
         return Stream.concat(ALL.stream(), elsewhere).toList();
     }
 
-    /** The directory of a certificate, because no setting names the key of the CA that is next to it. */
+/** The directory of a certificate, because no setting names the key of the CA that is next to it. */
     private static String withNeighbors(String file, HostFacts facts) {
         String directory = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         boolean hasData = facts.etcd().stream().anyMatch(etcd -> HostPath.isBelow(directory, etcd.dataDirectory()));

@@ -19,15 +19,20 @@ import java.util.Optional;
  * the snapshot.
  *
  * @param servers the servers with the results
- * @param gap present if the backup has such data, and the servers that were read have no token for it
+ * @param gap present if the backup has such data, and no token for it
  */
 public record TokenTrial(List<BackedUpServer> servers, Optional<Gap> gap, List<Problem> warnings) {
 
     /** The name of the gap. */
     public static final String GAP = BackupLayout.HOSTS + "/token";
 
-    /** @param keys those of the snapshot that begin with {@link BootstrapData#PREFIX} */
-    public static TokenTrial run(StoredKeys keys, HostFilesCapture files) {
+    /**
+     * Tries the tokens.
+     *
+     * @param keys those of the snapshot that begin with {@link BootstrapData#PREFIX}
+     * @param skipsHosts whether the user has left out the host files
+     */
+    public static TokenTrial run(StoredKeys keys, HostFilesCapture files, boolean skipsHosts) {
         List<BackedUpServer> found = files.summary().servers();
         if (!BootstrapData.isIn(keys)) {
             return new TokenTrial(
@@ -40,8 +45,10 @@ public record TokenTrial(List<BackedUpServer> servers, Optional<Gap> gap, List<P
                             .toList());
         }
         if (found.isEmpty()) {
-            return new TokenTrial(
-                    found, Optional.empty(), List.of(new Problem(ExitCode.DONE, BackupMessage.TOKEN_NOT_IN_BACKUP)));
+            var missing = new Problem(ExitCode.INCOMPLETE, BackupMessage.TOKEN_NOT_IN_BACKUP);
+            return skipsHosts
+                    ? new TokenTrial(found, Optional.empty(), List.of(missing))
+                    : new TokenTrial(found, Optional.of(new Gap(GAP, missing)), List.of());
         }
         List<BackedUpServer> tried = found.stream()
                 .map(server -> server.with(trial(keys, server, files)))

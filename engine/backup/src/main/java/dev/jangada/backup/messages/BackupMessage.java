@@ -77,5 +77,6 @@ public enum BackupMessage implements Message {
     TOKEN_STALE,
     TOKEN_NOT_TRIED,
     SQLITE_NOT_ETCD,
-    DATASTORE_MISSED
+    DATASTORE_MISSED,
+    K0S_WITHOUT_ARCHIVE
 }

@@ -90,7 +90,7 @@ public final class BackupCreator {
             var parent = new ParentObjects(repository, earlier.backups(), request.tool());
             BackupInputs inputs =
                     BackupInputs.open(request, snapshot, () -> hosts.await().keys());
-            made = write(writer, new CaptureContext(request, writer.root(), inputs, parent, hosts));
+            made = write(writer, new CaptureContext(request, writer.root(), inputs, parent, hosts, earlier.circumstances().skipped().contains(Hold.HOSTS)));
         }
         return new CreatedBackup(
                 new Backup(made.written.id(), made.written.snapshot()),
@@ -184,7 +184,7 @@ public final class BackupCreator {
         tags.addAll(Backup.tags(request.selection(), request.isPart()));
         if (!manifest.hostFiles().servers().isEmpty()
                 || manifest.etcd()
-                        .filter(etcd -> etcd.origin() != EtcdSnapshotInfo.Origin.MEMBER)
+                        .filter(etcd -> etcd.origin() != EtcdSnapshotInfo.Origin.MEMBER || inputs.isK0s())
                         .isPresent()) {
             tags.add(Backup.OWN_RECOVERY);
         }

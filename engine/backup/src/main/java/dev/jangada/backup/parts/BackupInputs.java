@@ -1,5 +1,6 @@
 package dev.jangada.backup.parts;
 
+import dev.jangada.kube.model.Platform;
 import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.etcd.ImportedSnapshot;
@@ -115,5 +116,11 @@ record BackupInputs(
     Optional<String> clusterUid() {
         return api.flatMap(source -> source.provenance().clusterUid())
                 .or(() -> etcd.flatMap(source -> source.provenance().clusterUid()));
+    }
+
+    /** Whether the version of the API server, or else that in the snapshot, is one of k0s. */
+    boolean isK0s() {
+        Optional<String> version = api.or(() -> etcd).flatMap(source -> source.provenance().kubernetesVersion());
+        return Platform.of(version, Optional.empty()).equals(Optional.of(Platform.K0S));
     }
 }

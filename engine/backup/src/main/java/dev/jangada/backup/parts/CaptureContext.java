@@ -13,10 +13,11 @@ import dev.jangada.repository.write.DirectoryWriter;
  * @param inputs the etcd snapshot and the API
  * @param parent the objects of an earlier backup
  * @param hosts the copy of the host files, which runs in the background
+ * @param skipsHosts whether the user has left out the host files
  */
 record CaptureContext(
         BackupRequest request,
         DirectoryWriter root,
         BackupInputs inputs,
         ParentObjects parent,
-        Background<HostFilesCapture> hosts) {}
+        Background<HostFilesCapture> hosts, boolean skipsHosts) {}

@@ -1,5 +1,10 @@
 package dev.jangada.backup.parts;
 
+import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.create.EtcdSnapshotRequest;
+import dev.jangada.kube.model.Gap;
+import dev.jangada.backup.etcd.ImportedSnapshot;
+import dev.jangada.backup.etcd.SnapshotProducer;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.etcd.TakenSnapshot;
 import dev.jangada.backup.etcd.WorkingSnapshot;
@@ -28,7 +33,7 @@ final class EtcdPart implements BackupPart {
     public void capture(CaptureContext context, ManifestDraft manifest) {
         BackupInputs inputs = context.inputs();
         manifest.etcd = inputs.taken()
-                .map(taken -> store(context.root(), context.request().progress(), taken));
+                .map(taken -> store(context, taken, manifest));
         manifest.encryptedValues = inputs.encryption().map(EncryptionKeyTrial.Result::values);
         inputs.gap().ifPresent(manifest.gaps::add);
         manifest.warnings.addAll(inputs.warnings());
@@ -37,22 +42,47 @@ final class EtcdPart implements BackupPart {
         }
     }
 
-    private static EtcdSnapshotInfo store(DirectoryWriter root, CreateProgress progress, TakenSnapshot taken) {
+        private static EtcdSnapshotInfo store(CaptureContext context, TakenSnapshot taken, ManifestDraft manifest) {
+        DirectoryWriter root = context.root();
         try (DirectoryWriter directory = root.directory(BackupLayout.ETCD, BackupLayout.directory())) {
             // Without a time of its own, the snapshot of an unchanged etcd is an identical tree entry, and its long
             // list of blobs is stored once.
-            taken.forEachFile((name, size, content) -> directory.file(
-                    name, BackupLayout.file(Instant.EPOCH), observed(content, size, progress), Chunking.ETCD));
+            TakenSnapshot.FileSink sink = (name, size, content) -> directory.file(
+                    name, BackupLayout.file(Instant.EPOCH), observed(content, size, context.request().progress()), Chunking.ETCD);
+            if (context.inputs().isK0s() && !(taken instanceof ImportedSnapshot imported && imported.hasArchive())) {
+                storeArchive(context.request(), sink).ifPresent(manifest.gaps::add);
+            }
+            taken.forEachFile(sink);
         } catch (IOException e) {
             throw taken.snapshot().failure(e);
         }
-        if (taken instanceof WorkingSnapshot.Taken ofMember) {
+if (taken instanceof WorkingSnapshot.Taken ofMember) {
             root.file(
                     BackupLayout.SNAPSHOT_RECORD,
                     BackupLayout.file(taken.takenAt()),
                     ofMember.saved().record().toJson());
         }
         return taken.info();
+    }
+
+    /** Only the archive of {@code k0s backup} has the CAs, and {@code k0s restore} takes nothing else. */
+    private static Optional<Gap> storeArchive(BackupRequest request, TakenSnapshot.FileSink sink) throws IOException {
+        var missing = new Problem(ExitCode.INCOMPLETE, BackupMessage.K0S_WITHOUT_ARCHIVE);
+        Optional<SnapshotProducer> program = request.etcd().flatMap(EtcdSnapshotRequest::archive);
+        ImportedSnapshot output;
+        try {
+            output = ImportedSnapshot.take(program.orElseThrow(() -> missing), request.workFolder(), request.clock(), () -> {});
+        } catch (Problem problem) {
+            return Optional.of(new Gap(BackupEtcdSnapshot.ARCHIVE_PATH, problem));
+        }
+        try (output) {
+            output.forEachFile((name, size, content) -> {
+                if (name.equals(BackupLayout.ARCHIVE)) {
+                    sink.accept(name, size, content);
+                }
+            });
+            return Optional.of(new Gap(BackupEtcdSnapshot.ARCHIVE_PATH, missing)).filter(_ -> !output.hasArchive());
+        }
     }
 
     /** Reports progress; closing the stream leaves the snapshot's file open. */

@@ -77,12 +77,11 @@ final class BackupConnections implements AutoCloseable {
 
     /** Returns etcd on the hosts, unless a program or a SQLite database provides the snapshot. */
     private Optional<EtcdAccess> findDatastore() {
-        List<String> command = cluster.settings().cluster().etcd().snapshotCommand();
-        if (!command.isEmpty()) {
-            producer = Optional.of(new SnapshotProgram(command, SnapshotProgram.DEFAULT_TIMEOUT));
+                producer = program();
+        if (producer.isPresent()) {
             return Optional.empty();
         }
-        try {
+try {
             Optional<EtcdAccess> access = hosts.flatMap(BackupHosts::etcd);
             producer = hosts.flatMap(BackupHosts::database);
             return access;
@@ -93,6 +92,12 @@ final class BackupConnections implements AutoCloseable {
             warnings.add(new Problem(problem, ExitCode.DONE, BackupOperationMessage.WITHOUT_ETCD, problem));
             return Optional.empty();
         }
+    }
+
+    private Optional<SnapshotProducer> program() {
+        return Optional.of(cluster.settings().cluster().etcd().snapshotCommand())
+                .filter(command -> !command.isEmpty())
+                .map(command -> new SnapshotProgram(command, SnapshotProgram.DEFAULT_TIMEOUT));
     }
 
     Optional<BackupHosts> hosts() {
@@ -109,7 +114,7 @@ final class BackupConnections implements AutoCloseable {
                 .or(() -> producer.map(EtcdSnapshotRequest.FromProducer::new))
                 .map(source -> {
                     EtcdReadOptions options = cluster.api().etcdReadOptions();
-                    return new EtcdSnapshotRequest(source, options.encryption(), options.prefix());
+                    return new EtcdSnapshotRequest(source, options.encryption(), options.prefix(), program().filter(_ -> etcd.isPresent()));
                 });
     }
 

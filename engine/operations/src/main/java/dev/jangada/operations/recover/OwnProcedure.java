@@ -1,5 +1,6 @@
 package dev.jangada.operations.recover;
 
+import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.hosts.CommandLine;
@@ -54,15 +55,55 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
                     RecoveryMessage.STEP_TALOS_BOOTSTRAP,
                     List.of("talosctl -n NODE bootstrap --recover-from="
                             + line(directory.resolve(fileName()).toString()))));
-        } else if (found == Platform.K0S && hasArchive) {
-            steps.add(
-                    step(RecoveryMessage.STEP_K0S_RESTORE, List.of("k0s restore " + ON_HOST + "/" + ARCHIVE), ON_HOST));
-            steps.add(step(RecoveryMessage.STEP_K0S_START, List.of()));
-        } else {
+                } else if (found == Platform.K0S && hasArchive) {
+            k0s(steps);
+        } else if (found == Platform.K0S) {
+            steps.add(step(RecoveryMessage.STEP_K0S_WITHOUT_ARCHIVE, List.of(), fileName()));
+} else {
             steps.add(step(RecoveryMessage.STEP_OTHER, List.of(), fileName()));
         }
         steps.add(step(RecoveryMessage.STEP_CLEAN_UP, List.of(line("rm", "-r", directory.toString()))));
         return steps;
+    }
+
+    /** The archive is packed again, because its own snapshot has neither the recorded changes nor the higher revision. */
+    private void k0s(List<Step> steps) {
+        boolean isSqlite = manifest.etcd().orElseThrow().isSqlite();
+        var unpack = new ArrayList<>(List.of("cd " + ON_HOST, "mkdir k0s", "tar -C k0s -xzf " + ARCHIVE));
+        if (!isSqlite) {
+            unpack.add("cp " + fileName() + " k0s/etcd-snapshot.db");
+        }
+        steps.add(step(RecoveryMessage.STEP_K0S_UNPACK, unpack, ON_HOST, version()));
+        steps.add(step(
+                RecoveryMessage.STEP_K0S_RESTORE,
+                // k0s refuses an archive with the entry "./".
+                List.of(
+                        "(cd k0s && tar -czf ../restore.tar.gz *)",
+                        "install -d /etc/k0s",
+                        "k0s restore --config-out /etc/k0s/k0s.yaml restore.tar.gz")));
+        steps.add(step(RecoveryMessage.STEP_K0S_START, List.of("k0s install controller --config /etc/k0s/k0s.yaml", "k0s start")));
+        if (isSqlite) {
+            steps.add(step(RecoveryMessage.STEP_RESTART_AGENTS, List.of("systemctl restart k0sworker")));
+        }
+    }
+
+    private String version() {
+        return manifest.kubernetesVersion().orElse("?");
+    }
+
+    /** The installer of k3s keeps the options in the unit, so a new one would start with other keys, networks or data. */
+    private List<String> putBackOptions(BackedUpServer server) {
+        List<String> paths = manifest.hostFiles().hosts().stream()
+                .filter(host -> host.name().equals(server.host()))
+                .flatMap(host -> host.paths().stream())
+                .filter(server.installation()::isNeededToStart)
+                .map(path -> path.substring(1))
+                .toList();
+        return List.of(
+                line("cd", ON_HOST + "/" + BackupLayout.HOSTS + "/" + server.host()),
+                "cp -r --parents " + CommandLine.of(paths) + " /",
+                "systemctl daemon-reload",
+                "systemctl enable " + server.installation().service());
     }
 
     private void rancher(RancherInstallation server, List<Step> steps) {
@@ -72,14 +113,13 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
         String stop = "systemctl stop " + server.service();
         String start = "systemctl start " + server.service();
         String db = server.serverDirectory() + "/db";
+                steps.add(step(RecoveryMessage.STEP_COPY, List.of(), host, ON_HOST));
         steps.add(step(
-                RecoveryMessage.STEP_COPY,
-                List.of(),
-                host,
-                ON_HOST,
+                server().isPresent() ? RecoveryMessage.STEP_NEW_HOST : RecoveryMessage.STEP_NEW_HOST_WITHOUT_FILES,
+                server().map(this::putBackOptions).orElse(List.of()),
                 name,
-                manifest.kubernetesVersion().orElse("?")));
-        boolean hasToken = server().filter(found -> found.token() == BackedUpServer.Token.OPENS)
+                version()));
+boolean hasToken = server().filter(found -> found.token() == BackedUpServer.Token.OPENS)
                 .isPresent();
         steps.add(step(
                 hasToken ? RecoveryMessage.STEP_CHECK_TOKEN : RecoveryMessage.STEP_FIND_TOKEN,

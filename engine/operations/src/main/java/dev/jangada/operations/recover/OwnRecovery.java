@@ -5,7 +5,6 @@ import dev.jangada.backup.export.Export;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
-import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.hosts.BackedUpFiles;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
@@ -16,8 +15,6 @@ import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.UnfinishedDirectory;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.restore.LocalCopy;
-import dev.jangada.kube.model.ObjectSource;
-import dev.jangada.kube.model.Platform;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.StoredEtcdData;
 import dev.jangada.operations.hosts.HostFilesBackup;
@@ -30,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** Exports a backup for the restore procedure of a distribution that manages its control plane itself. No host is contacted. */
 public final class OwnRecovery implements AutoCloseable {
@@ -48,17 +44,13 @@ public final class OwnRecovery implements AutoCloseable {
         this.repository = repository;
         this.data = data;
         var backups = new Backups(repository);
-        BackupManifest manifest = backups.manifest(data.backup());
-        Optional<BackedUpServer> server = manifest.hostFiles().bestServer();
-        try (ObjectSource objects = backups.open(data.backup())) {
-            this.procedure = new OwnProcedure(
-                    server.map(found -> found.installation().platform()).or(() -> Platform.of(objects)),
-                    manifest,
-                    BackupEtcdSnapshot.of(repository, data.backup()).archive().isPresent());
-        }
+                this.procedure = new OwnProcedure(
+                RecoveryScope.platform(backups, data.backup()),
+                backups.manifest(data.backup()),
+                BackupEtcdSnapshot.of(repository, data.backup()).archive().isPresent());
     }
 
-    /** Whether {@link Recover} has refused a cluster because this is the way to recover it. */
+/** Whether {@link Recover} has refused a cluster because this is the way to recover it. */
     public static boolean isNeeded(Problem problem) {
         return problem.message() == RecoveryMessage.OWN_PROCEDURE;
     }

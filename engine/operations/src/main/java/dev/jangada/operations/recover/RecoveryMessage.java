@@ -46,5 +46,9 @@ public enum RecoveryMessage implements Message {
     STEP_K0S_RESTORE,
     STEP_K0S_START,
     STEP_OTHER,
-    STEP_CLEAN_UP
+    STEP_CLEAN_UP,
+    STEP_NEW_HOST,
+    STEP_NEW_HOST_WITHOUT_FILES,
+    STEP_K0S_UNPACK,
+    STEP_K0S_WITHOUT_ARCHIVE
 }

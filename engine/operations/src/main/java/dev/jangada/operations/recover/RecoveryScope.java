@@ -1,8 +1,9 @@
 package dev.jangada.operations.recover;
 
+import java.util.Comparator;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.hosts.ConnectedHost;
@@ -35,30 +36,50 @@ final class RecoveryScope {
         if (hosts.isPresent() && !hosts.get().with(HostRole.ETCD).isEmpty()) {
             return hosts.get();
         }
-        Optional<Platform> platform = HostsOfPlatform.platform(cluster);
-        if (platform.filter(Platform::isManaged).isPresent()) {
-            throw new Problem(
-                    ExitCode.USAGE, RecoveryMessage.MANAGED, platform.get().title());
-        }
-        if (platform.isPresent() || hasOwnRecovery(cluster)) {
-            throw ownProcedure();
-        }
+                requireNoOwnRecovery(cluster);
+        // There may be no backup yet.
+        HostsOfPlatform.platform(cluster).ifPresent(RecoveryScope::refuse);
         throw new Problem(ExitCode.USAGE, hosts.isEmpty() ? RecoveryMessage.NO_HOSTS : RecoveryMessage.NO_ETCD_HOSTS);
     }
 
-    private static boolean hasOwnRecovery(Cluster cluster) {
+    /** The backups decide, because the cluster is down when it needs them. */
+    private static void requireNoOwnRecovery(Cluster cluster) {
         if (!cluster.repository().isConfigured()) {
-            return false;
+            return;
         }
+        Optional<Platform> platform;
+        boolean isTagged;
         try (Repository repository = cluster.repository().open()) {
-            return new Backups(repository).list(cluster.name()).stream().anyMatch(Backup::needsOwnRecovery);
+            var backups = new Backups(repository);
+            List<Backup> all = backups.list(cluster.name());
+            isTagged = all.stream().anyMatch(Backup::needsOwnRecovery);
+            platform = all.stream()
+                    .max(Comparator.comparing(Backup::withEtcd).thenComparing(Backup::time))
+                    .flatMap(newest -> platform(backups, newest));
         } catch (Problem unreadable) {
             cluster.notices().warn(unreadable);
-            return false;
+            return;
+        }
+        platform.ifPresent(RecoveryScope::refuse);
+        if (isTagged) {
+            throw ownProcedure();
         }
     }
 
-    /** @throws Problem if a host has k3s or RKE2 */
+    /** What ran the cluster of a backup, unless that was kubeadm. */
+    static Optional<Platform> platform(Backups backups, Backup backup) {
+        return backups.manifest(backup).hostFiles().bestServer().map(server -> server.installation().platform()).or(() -> {
+            try (ObjectSource objects = backups.open(backup)) {
+                return Platform.of(objects);
+            }
+        });
+    }
+
+    private static void refuse(Platform platform) {
+        throw platform.isManaged() ? new Problem(ExitCode.USAGE, RecoveryMessage.MANAGED, platform.title()) : ownProcedure();
+    }
+
+/** @throws Problem if a host has k3s or RKE2 */
     static void requireNoRancher(HostConnections hosts) {
         Collection<ConnectedHost> reachable = hosts.reachable().values();
         Workers.forEach(List.copyOf(reachable), Math.max(1, reachable.size()), host -> {
@@ -76,15 +97,15 @@ final class RecoveryScope {
         }
     }
 
-    /** @throws Problem if a backup is of k3s or RKE2, whose hosts may be new and empty */
-    static void requireNoRancher(BackupManifest manifest) {
-        if (!manifest.hostFiles().servers().isEmpty()
-                || manifest.etcd().filter(EtcdSnapshotInfo::isSqlite).isPresent()) {
+        /** @throws Problem if a backup is of another distribution, whose hosts may be new and empty */
+    static void requireKubeadm(Backups backups, Backup backup) {
+        if (backups.manifest(backup).etcd().filter(EtcdSnapshotInfo::isSqlite).isPresent()
+                || platform(backups, backup).filter(found -> !found.isManaged()).isPresent()) {
             throw ownProcedure();
         }
     }
 
-    private static Problem ownProcedure() {
+private static Problem ownProcedure() {
         return new Problem(ExitCode.REFUSED, RecoveryMessage.OWN_PROCEDURE);
     }
 }

@@ -91,7 +91,7 @@ public record SnapshotSources(Cluster cluster) {
         try (Repository opened = cluster.repository().open()) {
             var backups = new Backups(opened);
             try (StoredEtcdData data = StoredEtcdData.find(cluster, backups, name)) {
-                RecoveryScope.requireNoRancher(backups.manifest(data.backup()));
+                RecoveryScope.requireKubeadm(backups, data.backup());
                 // After all data was lost, the newest moment can be that of an empty cluster which has started since.
                 String end = name.at().orElse(null) instanceof PointInTime.Now now ? "@" + now : "";
                 if (name.equals(SourceName.StoredBackup.LATEST)) {
