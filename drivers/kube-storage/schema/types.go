@@ -54,10 +54,15 @@ func readTypes(r release) *types {
 	for _, folder := range []string{"pkg/apis/meta/v1", "pkg/runtime", "pkg/api/resource", "pkg/util/intstr", "pkg/types"} {
 		t.parse("k8s.io/apimachinery/"+folder, filepath.Join(machinery, folder))
 	}
+	// The types of CRDs have a module of their own since 0.38.
+	extensions := "k8s.io/apiextensions-api"
+	if r.dirs[extensions] == "" {
+		extensions = "k8s.io/apiextensions-apiserver"
+	}
 	for module, pattern := range map[string]string{
-		"k8s.io/api":                     "*/v*",
-		"k8s.io/apiextensions-apiserver": "pkg/apis/apiextensions/v*",
-		"k8s.io/kube-aggregator":         "pkg/apis/apiregistration/v*",
+		"k8s.io/api":             "*/v*",
+		extensions:               "pkg/apis/apiextensions/v*",
+		"k8s.io/kube-aggregator": "pkg/apis/apiregistration/v*",
 	} {
 		folders, err := filepath.Glob(filepath.Join(r.dirs[module], pattern))
 		if err != nil || len(folders) == 0 {

@@ -101,7 +101,8 @@ func fill(value reflect.Value, above map[reflect.Type]bool, count *int) {
 			special.Raw = []byte(fmt.Sprintf(`["v1beta1",%d]`, *count))
 			return
 		case *metav1.FieldsV1:
-			special.Raw = []byte(fmt.Sprintf(`{"f:n%d":{}}`, *count))
+			// Its field is private since 0.38. This copies the bytes, and cannot fail.
+			_ = special.UnmarshalJSON([]byte(fmt.Sprintf(`{"f:n%d":{}}`, *count)))
 			return
 		case *metav1.TypeMeta:
 			return

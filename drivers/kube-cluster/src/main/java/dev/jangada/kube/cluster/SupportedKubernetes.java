@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class SupportedKubernetes {
 
     private static final int OLDEST_MINOR = 17;
-    private static final int NEWEST_MINOR = 37;
+    private static final int NEWEST_MINOR = 38;
     private static final Pattern VERSION = Pattern.compile("v?([1-9]\\d{0,3})\\.(\\d{1,4})\\b.*");
 
     private SupportedKubernetes() {}

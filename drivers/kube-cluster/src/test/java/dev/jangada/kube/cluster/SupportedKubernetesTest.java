@@ -15,7 +15,8 @@ class SupportedKubernetesTest {
         "v1.17.0,false",
         "v1.31.4+k3s1,false",
         "v1.37.2-eks-1,false",
-        "v1.38.0-alpha.1,true",
+        "v1.38.0,false",
+        "v1.39.0-alpha.1,true",
         "v2.20.0,true",
         "v0.0.0-master,false",
         "'',false"

@@ -24,7 +24,7 @@ public record Golden(byte[] value, JsonNode json) {
 
     /** Every kind of the newest release, and those that are gone since. */
     public static Stream<Golden> all() {
-        return Stream.of("0.37", "0.28", "0.20").flatMap(Golden::of);
+        return Stream.of("0.38", "0.28", "0.20").flatMap(Golden::of);
     }
 
     private static Stream<Golden> of(String release) {
