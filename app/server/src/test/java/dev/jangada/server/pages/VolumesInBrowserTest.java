@@ -146,7 +146,7 @@ class VolumesInBrowserTest {
             tab.click("Backups");
             tab.await(": volumes failed");
             tab.click("Volumes");
-            tab.await("1 of 3 volumes has a current backup");
+            tab.await("1 of 3 volumes is protected");
             assertThat(tab.text()).contains("wiki/pages", SampleCluster.MARKUP, "Excluded.", "volumes: true");
             Looks.inBothLanguages(tab, server.address() + "/volumes?", "volumes");
             tab.click("shop/uploads");

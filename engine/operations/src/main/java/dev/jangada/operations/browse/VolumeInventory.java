@@ -241,15 +241,21 @@ public record VolumeInventory(
                             one.summary().name(),
                             new Attempt(
                                     one.summary().isUnprotected() ? State.UNPROTECTED : State.BACKED_UP,
-                                    one.warnings().stream()
-                                            .filter(AnnotationMessage::isAboutLiveDatabase)
-                                            .findFirst(),
+                                    joined(one.warnings()),
                                     one.summary().started())));
             run.gaps()
                     .forEach(one -> attempts.put(
                             one.name(), new Attempt(State.FAILED, Optional.of(one.reason()), run.started())));
         }
         return attempts;
+    }
+
+    /** The causes, and then the advice, whose further lines are meant to be copied. */
+    private static Optional<Remark> joined(List<Remark> warnings) {
+        return warnings.stream()
+                .sorted(Comparator.comparing(AnnotationMessage::isAboutLiveDatabase))
+                .reduce((one, next) -> new Remark(
+                        next.code(), one.english() + " " + next.english(), one.portuguese() + " " + next.portuguese()));
     }
 
     private static Volume volume(

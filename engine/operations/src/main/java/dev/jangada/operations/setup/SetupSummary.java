@@ -332,7 +332,9 @@ public final class SetupSummary {
     public List<LocalizedMessage> unprotectedDatabases() {
         var names = new LinkedHashMap<List<LocalizedMessage>, List<String>>();
         volumes.survey()
-                .ifPresent(survey -> survey.unprotected(settings.volumes().databaseCommands())
+                .ifPresent(survey -> survey.unprotected(
+                                settings.volumes().databaseCommands(),
+                                settings.volumes().hooks())
                         .forEach((name, advice) -> names.computeIfAbsent(advice, _ -> new ArrayList<>())
                                 .add(name.toString())));
         return names.entrySet().stream()

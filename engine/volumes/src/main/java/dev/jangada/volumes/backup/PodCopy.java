@@ -9,6 +9,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DatabaseContainer;
 import dev.jangada.volumes.exec.DatabaseDump;
@@ -250,8 +251,18 @@ final class PodCopy {
 
     private boolean needsMethod(VolumeCopy copy) {
         return isTorn(copy)
-                && !dumped.contains(copy.planned().name())
-                && !Database.acceptsLive(copy.planned().claim().tree());
+                && (!dumped.contains(copy.planned().name())
+                        || omittedFromDump(copy).isPresent())
+                && !Database.acceptsLive(copy.planned().claim(), users(copy));
+    }
+
+    private static List<KubeObject> users(VolumeCopy copy) {
+        return copy.start().users().stream().map(KubeObject::of).toList();
+    }
+
+    private static Optional<String> omittedFromDump(VolumeCopy copy) {
+        CapturedTree tree = copy.reading().tree();
+        return Database.omittedFromDump(tree.databaseFiles(), tree.changedDatabases(), users(copy));
     }
 
     private void useOwnMethods() {
@@ -259,7 +270,10 @@ final class PodCopy {
         for (VolumeCopy copy : copies) {
             if (run.options().databaseCommands() && needsMethod(copy)) {
                 try {
-                    server(copy).filter(server -> tried.add(server.container())).ifPresent(this::useMethod);
+                    useFirst(servers(copy).stream()
+                                    .filter(server -> tried.add(server.container()))
+                                    .toList())
+                            .forEach(copy::warn);
                 } catch (Problem problem) {
                     copy.warn(unlessInterrupted(problem).localized());
                 }
@@ -267,20 +281,36 @@ final class PodCopy {
         }
     }
 
-    /** The container that runs the database of a volume, if Jangada has a method for it. */
-    private static Optional<DatabaseContainer> server(VolumeCopy copy) {
+    /** An image can have any name, so a sidecar may be tried first. Returns the failures if the method works in none. */
+    private List<LocalizedMessage> useFirst(List<DatabaseContainer> servers) {
+        var failures = new ArrayList<LocalizedMessage>();
+        for (DatabaseContainer server : servers) {
+            try {
+                useMethod(server);
+                return List.of();
+            } catch (Problem problem) {
+                LocalizedMessage why = unlessInterrupted(problem).localized();
+                failures.add(
+                        servers.size() == 1
+                                ? why
+                                : LocalizedMessage.of(
+                                        VolumeBackupMessage.IN_CONTAINER,
+                                        server.container().name(),
+                                        why));
+            }
+        }
+        return failures;
+    }
+
+    /** The containers that may run the database of a volume, if Jangada has a method for it. */
+    private static List<DatabaseContainer> servers(VolumeCopy copy) {
         KubeObject claim = copy.planned().claim();
         List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
-        return database(copy)
-                .filter(database -> database.hasOwnMethod() && writers.size() == 1)
+        return database(copy).filter(database -> database.hasOwnMethod() && writers.size() == 1).stream()
                 .flatMap(database -> {
                     KubeObject pod = KubeObject.of(writers.getFirst());
-                    return writers.getFirst()
-                            .at("/spec/containers")
-                            .valueStream()
+                    return database.containers(writers.getFirst())
                             .filter(container -> Pods.mayWrite(writers.getFirst(), container, claim.name()))
-                            .min(Comparator.comparing(container ->
-                                    !Database.ofImage(Pods.imageName(container)).equals(Optional.of(database))))
                             .map(container -> new DatabaseContainer(
                                     database,
                                     pod,
@@ -288,7 +318,8 @@ final class PodCopy {
                                             pod.namespace(),
                                             pod.name(),
                                             container.path("name").asText())));
-                });
+                })
+                .toList();
     }
 
     private void useMethod(DatabaseContainer server) {
@@ -337,23 +368,27 @@ final class PodCopy {
                         copy, copy.reading().isSnapshot() ? Consistency.SNAPSHOT : Consistency.UNCHANGED);
         Optional<Database> database = database(copy);
         KubeObject claim = copy.planned().claim();
-        if (consistency == Consistency.LIVE
-                && !dumped.contains(copy.planned().name())
-                && !Database.acceptsLive(claim.tree())) {
-            // Without an obstacle, the Pod was paused for its other volumes.
-            LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
-            if (database.isPresent()) {
-                LiveDatabase.warnings(
-                                database.get(),
-                                claim,
-                                copy.start().users().stream()
-                                        .map(KubeObject::of)
-                                        .toList(),
-                                why)
-                        .forEach(copy::warn);
-            } else if (!(why.message() instanceof PauseMessage)) {
-                copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
-            }
+        // Without an obstacle, the Pod was paused for its other volumes.
+        LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
+        boolean isDumped = dumped.contains(copy.planned().name());
+        if (needsMethod(copy) && isDumped) {
+            copy.warn(LocalizedMessage.of(
+                    AnnotationMessage.DUMP_OMITS_DATABASE,
+                    omittedFromDump(copy).orElseThrow(),
+                    Database.acceptCommand(claim)));
+        } else if (needsMethod(copy)) {
+            LiveDatabase.warnings(
+                            database.orElseThrow(),
+                            claim,
+                            users(copy),
+                            why,
+                            run.options().hooks())
+                    .forEach(copy::warn);
+        } else if (consistency == Consistency.LIVE
+                && !isDumped
+                && !Database.acceptsLive(claim, users(copy))
+                && !(why.message() instanceof PauseMessage)) {
+            copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
         }
         return new Verdict(consistency, pause.length(), database, needsMethod(copy));
     }

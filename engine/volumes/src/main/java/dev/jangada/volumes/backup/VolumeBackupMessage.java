@@ -32,5 +32,6 @@ public enum VolumeBackupMessage implements Message {
     MOUNTS_NOT_READ,
     TWO_GAPS,
     PATHS_EXCLUDED,
-    NOT_RESTORABLE_IN_PLACE
+    NOT_RESTORABLE_IN_PLACE,
+    IN_CONTAINER
 }

@@ -34,6 +34,8 @@ public enum AnnotationMessage implements Message {
     DUMP_TRUNCATED,
     DUMP_END_NOT_CONFIRMED,
     DUMP_EMPTY,
+    DUMP_ROLLED_BACK,
+    DUMP_OMITS_DATABASE,
     DUMP_SHRANK,
     DATABASE_COPIED_LIVE,
     HOOKS_STILL_PENDING,
@@ -60,7 +62,12 @@ public enum AnnotationMessage implements Message {
 
     /** Whether a stored warning says that a database was copied live. */
     public static boolean isAboutLiveDatabase(Remark warning) {
-        return Stream.of(DATABASE_COPIED_LIVE, DATABASE_NOT_DUMPED)
+        return Stream.of(
+                        DATABASE_COPIED_LIVE,
+                        DATABASE_NOT_DUMPED,
+                        DATABASE_NOT_PAUSED,
+                        DATABASE_WITHOUT_COMMAND,
+                        DUMP_OMITS_DATABASE)
                 .map(Message::code)
                 .anyMatch(warning.code()::equals);
     }

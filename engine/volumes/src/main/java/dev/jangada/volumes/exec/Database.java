@@ -7,10 +7,14 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.OnOff;
+import dev.jangada.volumes.mount.Pods;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A database that was found in a volume. A copy of its files is unreliable if it was running meanwhile.
@@ -19,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public record Database(DatabaseKind kind, String command) {
 
-    /** On a PVC, says that the user accepts live copies of its database. */
+    /** On a PVC or its Pod, says that the user accepts live copies of its database. */
     private static final String ACCEPT_ANNOTATION = "jangada.dev/accept-live";
 
     /** Stands for the directory of the volume in a container. */
@@ -41,7 +45,9 @@ public record Database(DatabaseKind kind, String command) {
     /** The database that has a file. */
     public static Database of(DatabaseFile file) {
         return file.kind() == DatabaseKind.SQLITE
-                ? new Database(file.kind(), "sqlite3 -readonly " + MOUNT_PLACEHOLDER + safe(file.prefix()) + " .dump")
+                ? new Database(
+                        file.kind(),
+                        "sqlite3 -readonly -cmd '.timeout 30000' " + MOUNT_PLACEHOLDER + safe(file.prefix()) + " .dump")
                 : of(file.kind());
     }
 
@@ -75,11 +81,48 @@ public record Database(DatabaseKind kind, String command) {
     }
 
     /** Whether the user accepts live copies of the database in a PVC. */
-    public static boolean acceptsLive(JsonNode claim) {
-        return OnOff.parse(UserText.trimmed(claim.at("/metadata/annotations")
-                        .path(ACCEPT_ANNOTATION)
-                        .asText()))
-                .orElse(false);
+    public static boolean acceptsLive(KubeObject claim, List<KubeObject> users) {
+        return Stream.concat(Stream.of(claim), users.stream())
+                .map(object -> UserText.trimmed(annotation(object.tree(), ACCEPT_ANNOTATION)))
+                .anyMatch(value -> OnOff.parse(value).orElse(false));
+    }
+
+    /** The command that accepts them. */
+    public static String acceptCommand(KubeObject claim) {
+        return "kubectl annotate pvc -n %s %s %s=true".formatted(claim.namespace(), claim.name(), ACCEPT_ANNOTATION);
+    }
+
+    /**
+     * An SQLite database that the dump command of a Pod leaves out, although it names another one. A command that names none may be a script
+     * that finds them all.
+     */
+    public static Optional<String> omittedFromDump(
+            List<DatabaseFile> all, List<DatabaseFile> changed, List<KubeObject> users) {
+        Predicate<DatabaseFile> isNamed = file -> file.kind() == DatabaseKind.SQLITE
+                && users.stream()
+                        .anyMatch(pod -> annotation(pod.tree(), DatabaseDump.COMMAND_ANNOTATION)
+                                .contains(file.prefix().replaceFirst(".*/", "")));
+        return changed.stream()
+                .filter(file -> file.kind() == DatabaseKind.SQLITE
+                        && !isNamed.test(file)
+                        && all.stream().anyMatch(isNamed))
+                .map(DatabaseFile::prefix)
+                .findFirst();
+    }
+
+    private static String annotation(JsonNode object, String name) {
+        return object.at("/metadata/annotations").path(name).asText();
+    }
+
+    /** The containers of a Pod, beginning with the one that most likely runs it. */
+    public Stream<JsonNode> containers(JsonNode pod) {
+        String preferred = annotation(pod, "kubectl.kubernetes.io/default-container");
+        return pod.at("/spec/containers")
+                .valueStream()
+                .sorted(Comparator.comparing((JsonNode container) ->
+                                !ofImage(Pods.imageName(container)).equals(Optional.of(this)))
+                        .thenComparing(
+                                container -> !container.path("name").asText().equals(preferred)));
     }
 
     /** The name of the product. */
@@ -101,8 +144,9 @@ public record Database(DatabaseKind kind, String command) {
      * The warning for a copy that was made while the database was running, with the annotations that fix it.
      *
      * @param users the Pods that use the PVC
+     * @param hasHooks whether the settings allow dump commands
      */
-    public LocalizedMessage copiedLive(KubeObject claim, List<KubeObject> users) {
+    public LocalizedMessage copiedLive(KubeObject claim, List<KubeObject> users, boolean hasHooks) {
         String name = claim.namespace() + "/" + claim.name();
         Optional<KubeObject> annotated =
                 users.stream().filter(DatabaseDump::isIn).findFirst();
@@ -111,24 +155,28 @@ public record Database(DatabaseKind kind, String command) {
                     AnnotationMessage.DATABASE_NOT_DUMPED,
                     name,
                     product(),
-                    annotated.get().name());
+                    annotated.get().name(),
+                    hasHooks ? 1 : 0);
         }
         return command.isEmpty()
-                ? LocalizedMessage.of(
-                        AnnotationMessage.DATABASE_WITHOUT_COMMAND,
+                ? LocalizedMessage.of(AnnotationMessage.DATABASE_WITHOUT_COMMAND, name, product(), acceptCommand(claim))
+                : LocalizedMessage.of(
+                        AnnotationMessage.DATABASE_COPIED_LIVE,
                         name,
                         product(),
-                        "kubectl annotate pvc -n %s %s %s=true"
-                                .formatted(claim.namespace(), claim.name(), ACCEPT_ANNOTATION))
-                : LocalizedMessage.of(
-                        AnnotationMessage.DATABASE_COPIED_LIVE, name, product(), annotations(claim, users));
+                        annotations(claim, users)
+                                .replaceFirst("\\S*\\b(MOUNT_)?PATH\\b\\S*(?= \\.dump)", "/path/to/database"),
+                        hasHooks ? 1 : 0);
     }
 
     /** The annotations that ask for a dump of this database, one on each line. */
     private String annotations(KubeObject claim, List<KubeObject> users) {
         return users.stream()
                 .map(AnnotatedPod::of)
-                .flatMap(pod -> pod.mounts()
+                .flatMap(pod -> containers(pod.tree())
+                        .flatMap(container -> pod.mounts()
+                                .filter(mount -> mount.container()
+                                        .equals(container.path("name").asText())))
                         .filter(mount -> mount.claim().equals(Optional.of(claim.name())))
                         .map(mount -> annotations(pod, mount)))
                 .findFirst()

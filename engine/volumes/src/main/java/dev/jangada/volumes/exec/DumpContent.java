@@ -27,8 +27,12 @@ final class DumpContent {
     /** What {@code database.sh} prints if the server cannot give a dump of one instant. */
     private static final String SPANS_TIME = "jangada: not from one instant";
 
+    /** How sqlite3 ends a dump of a locked or damaged database. Some versions exit with 0 then. */
+    private static final String ROLLED_BACK = "\nROLLBACK; -- due to errors\n";
+
     private final String pod;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+    private String tail = "";
     private long bytes;
     private String errors = "";
 
@@ -39,6 +43,9 @@ final class DumpContent {
     void add(byte[] buffer, int offset, int length) {
         head.write(buffer, offset, Math.min(length, HEAD_BYTES - head.size()));
         bytes += length;
+        int last = Math.min(length, ROLLED_BACK.length());
+        tail += new String(buffer, offset + length - last, last, StandardCharsets.ISO_8859_1);
+        tail = tail.substring(Math.max(0, tail.length() - ROLLED_BACK.length()));
     }
 
     long bytes() {
@@ -56,6 +63,9 @@ final class DumpContent {
         }
         if (bytes <= HEAD_BYTES && isEmpty(head.toByteArray())) {
             throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_EMPTY, pod, Hook.reason(result));
+        }
+        if (tail.equals(ROLLED_BACK)) {
+            throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_ROLLED_BACK, pod);
         }
         errors = result.errors();
     }

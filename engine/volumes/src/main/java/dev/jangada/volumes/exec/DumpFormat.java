@@ -39,8 +39,8 @@ public enum DumpFormat {
     private static final Pattern MYSQL_HEADER = Pattern.compile("(?m)^-- (MySQL|MariaDB) dump ");
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Building an index prints nothing, and can take hours. */
-    private static final Duration LOAD_TIMEOUT = Duration.ofDays(7);
+    /** The script prints a line every ten seconds, also while an index takes hours to build. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
     private final DatabaseKind kind;
     private final String action;
@@ -123,10 +123,13 @@ public enum DumpFormat {
                 DatabaseContainer.command(action + "-load", Long.toString(bytes), part.options()),
                 action,
                 true)) {
-            session.expireIn(LOAD_TIMEOUT);
+            session.expireIn(MAX_SILENCE);
             Background<Boolean> sending =
                     Background.start(() -> send(part.content().apply(dump), session, progress));
             try {
+                while (session.read() >= 0) {
+                    session.expireIn(MAX_SILENCE);
+                }
                 ExecResult result = session.await();
                 if (!result.succeeded()) {
                     throw new Problem(

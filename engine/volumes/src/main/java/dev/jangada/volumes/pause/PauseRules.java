@@ -3,6 +3,7 @@ package dev.jangada.volumes.pause;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.files.UserText;
 import dev.jangada.filetree.remote.Pause;
+import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -130,7 +131,11 @@ public record PauseRules(Optional<Duration> maxPause) {
     private static void requireNoOptOut(String kind, JsonNode object) {
         String value = UserText.trimmed(VolumeApi.annotation(object, OPT_OUT_ANNOTATION));
         if (!value.isEmpty() && !OnOff.parse(value).orElse(false)) {
-            throw refusal(PauseMessage.PAUSE_OPTED_OUT, kind, VolumeApi.name(object), OPT_OUT_ANNOTATION);
+            throw refusal(
+                    PauseMessage.PAUSE_OPTED_OUT,
+                    kind,
+                    VolumeApi.name(object),
+                    OPT_OUT_ANNOTATION + "=" + CommandResult.printable(value));
         }
     }
 

@@ -19,14 +19,19 @@ public final class LiveDatabase {
      * @param pauseObstacle why no pause protects it
      */
     public static List<LocalizedMessage> warnings(
-            Database database, KubeObject claim, List<KubeObject> users, LocalizedMessage pauseObstacle) {
+            Database database,
+            KubeObject claim,
+            List<KubeObject> users,
+            LocalizedMessage pauseObstacle,
+            boolean hasHooks) {
         if (pauseObstacle.message() != PauseMessage.PAUSE_OFF) {
             return List.of(
-                    LocalizedMessage.of(PauseMessage.NOT_PAUSED, pauseObstacle), database.copiedLive(claim, users));
+                    LocalizedMessage.of(PauseMessage.NOT_PAUSED, pauseObstacle),
+                    database.copiedLive(claim, users, hasHooks));
         }
         return List.of(
                 users.stream().anyMatch(DatabaseDump::isIn)
-                        ? database.copiedLive(claim, users)
+                        ? database.copiedLive(claim, users, hasHooks)
                         : LocalizedMessage.of(AnnotationMessage.DATABASE_NOT_PAUSED));
     }
 }

@@ -122,7 +122,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
     private static boolean mayBeLive(VolumePlan plan, Copy copy) {
         return !copy.users().isEmpty()
                 && copy.pauseObstacle().isPresent()
-                && !Database.acceptsLive(copy.claim().tree())
+                && !Database.acceptsLive(copy.claim(), copy.users())
                 && plan.dumps().stream()
                         .filter(dump ->
                                 dump.name().namespace().equals(copy.name().namespace()))
@@ -135,8 +135,9 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
      * The volumes with a running database that nothing would protect, each with the reason and advice.
      *
      * @param hasCommands whether built-in commands may run in the Pods
+     * @param hasHooks whether those of the user may
      */
-    public SortedMap<VolumeName, List<LocalizedMessage>> unprotected(boolean hasCommands) {
+    public SortedMap<VolumeName, List<LocalizedMessage>> unprotected(boolean hasCommands, boolean hasHooks) {
         Map<String, Long> parts = contents.stream()
                 .filter(content ->
                         content.database().filter(Database::hasOwnMethod).isPresent())
@@ -156,7 +157,8 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
                                         database,
                                         copy.claim(),
                                         copy.users(),
-                                        copy.pauseObstacle().orElseThrow())));
+                                        copy.pauseObstacle().orElseThrow(),
+                                        hasHooks)));
             }
         }
         return found;

@@ -84,6 +84,47 @@ mongo_failed() {
   exit 1
 }
 
+# Runs a function with BYTES of the input, and prints a line every ten seconds to show that the container still runs.
+load() {
+  (while sleep 10 >/dev/null 2>&1; do echo; done) </dev/null &
+  head -c "$1" | {
+    ("$2" "$3")
+    status=$?
+    # The container runtime reports no exit code while input is waiting.
+    cat >/dev/null
+    exit "$status"
+  }
+  status=$?
+  kill "$!"
+  exit "$status"
+}
+
+# The role that logs in can neither be dropped nor created again, and needs its password for the next database.
+# A template database, as PostGIS has one, cannot be dropped either. Every other error ends the load.
+# shellcheck disable=SC2016,SC2317,SC2329 # The dollar signs are SQL's quotes. load calls it.
+into_postgres() {
+  LC_ALL=C sed -E '1i\
+SELECT set_config($$jangada.password$$, rolpassword, false) FROM pg_authid WHERE rolname = current_user;
+    1,/^\\connect/{
+      /^DROP ROLE /d
+      s/^DROP (DATABASE|TABLESPACE) (IF EXISTS )?/DROP \1 IF EXISTS /
+      s/^DROP DATABASE IF EXISTS (.*);$/UPDATE pg_database SET datistemplate = false WHERE quote_ident(datname) = $jangada$\1$jangada$; &/
+      s/^CREATE ROLE .*;$/DO $jangada$ BEGIN & EXCEPTION WHEN duplicate_object THEN NULL; END $jangada$;/
+      /^ALTER ROLE .* WITH .*;$/a\
+DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nullif(current_setting($$jangada.password$$), $$$$)); END $jangada$;
+    }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
+}
+
+# shellcheck disable=SC2317,SC2329 # load calls it.
+into_mysql() {
+  "$client" -u root >/dev/null
+}
+
+# shellcheck disable=SC2086,SC2317,SC2329 # The options are words. load calls it.
+into_mongo() {
+  run_mongo mongorestore --stopOnError $1 || mongo_failed
+}
+
 case $1 in
   postgres-session)
     log_in_to_postgres
@@ -96,21 +137,13 @@ case $1 in
     [ "$(ask_postgres 'SELECT pg_is_in_recovery()')" = f ] || refuse 'This server is a standby. Choose the Pod of the primary.'
     clients=$(ask_postgres "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()")
     [ "$clients" = 0 ] || refuse "Other clients are connected ($clients). Stop them, because their databases cannot be dropped."
+    others=$(ask_postgres "SELECT string_agg(name, ', ') FROM (SELECT 'subscription ' || subname FROM pg_subscription UNION ALL SELECT 'prepared transaction ' || gid
+      FROM pg_prepared_xacts UNION ALL SELECT 'replication slot ' || slot_name FROM pg_replication_slots WHERE active AND database IS NOT NULL) AS found (name)")
+    [ -z "$others" ] || refuse "Remove these first, because their databases cannot be dropped: $others"
     ;;
   postgres-load)
     log_in_to_postgres
-    # The role that logs in can neither be dropped nor created again, and needs its password for the next database.
-    # Every other error ends the load.
-    # shellcheck disable=SC2016 # The dollar signs are SQL's quotes.
-    head -c "$2" | LC_ALL=C sed -E '1i\
-SELECT set_config($$jangada.password$$, rolpassword, false) FROM pg_authid WHERE rolname = current_user;
-    1,/^\\connect/{
-      /^DROP ROLE /d
-      s/^DROP (DATABASE|TABLESPACE) (IF EXISTS )?/DROP \1 IF EXISTS /
-      s/^CREATE ROLE .*;$/DO $jangada$ BEGIN & EXCEPTION WHEN duplicate_object THEN NULL; END $jangada$;/
-      /^ALTER ROLE .* WITH .*;$/a\
-DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nullif(current_setting($$jangada.password$$), $$$$)); END $jangada$;
-    }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
+    load "$2" into_postgres ''
     ;;
   mysql-dump)
     log_in_to_mysql
@@ -129,10 +162,14 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
       0 | OFF) ;;
       *) refuse 'This server is read-only. Choose the Pod of the primary.' ;;
     esac
+    # Probes, exporters and replicas select no database.
+    clients=$("$client" -u root -Ne "SELECT count(*) FROM information_schema.processlist
+      WHERE db NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')" </dev/null)
+    [ "$clients" = 0 ] || refuse "Other clients are connected ($clients). Stop them, because they would write to incomplete tables."
     ;;
   mysql-load)
     log_in_to_mysql
-    head -c "$2" | "$client" -u root >/dev/null
+    load "$2" into_mysql ''
     ;;
   mongo-dump)
     program mongodump >/dev/null
@@ -142,9 +179,6 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     mongo_failed
     ;;
   mongo-check) program mongorestore >/dev/null ;;
-  mongo-load)
-    # shellcheck disable=SC2086 # The options are words.
-    head -c "$2" | { run_mongo mongorestore --stopOnError $3 || mongo_failed; }
-    ;;
+  mongo-load) load "$2" into_mongo "$3" ;;
   *) exit 2 ;;
 esac

@@ -283,9 +283,9 @@ class AnnotationsTest {
 
         assertThat(database("PG_VERSION")
                         .orElseThrow()
-                        .copiedLive(KubeObject.of(claim), List.of(replica("db-1", "StatefulSet", "db", true))))
+                        .copiedLive(KubeObject.of(claim), List.of(replica("db-1", "StatefulSet", "db", true)), true))
                 .isEqualTo(LocalizedMessage.of(
-                        AnnotationMessage.DATABASE_NOT_DUMPED, "shop/data-db-1", "PostgreSQL", "db-1"));
+                        AnnotationMessage.DATABASE_NOT_DUMPED, "shop/data-db-1", "PostgreSQL", "db-1", 1));
     }
 
     @ParameterizedTest
@@ -311,13 +311,34 @@ class AnnotationsTest {
         ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
         claim.putObject("metadata").put("namespace", "shop").put("name", "data-db-0");
 
-        assertThat(database("app/a.db-wal").orElseThrow().copiedLive(KubeObject.of(claim), List.of(KubeObject.of(pod))))
-                .isEqualTo(
-                        LocalizedMessage.of(
-                                AnnotationMessage.DATABASE_COPIED_LIVE,
-                                "shop/data-db-0",
-                                "SQLite",
-                                "k8up.io/backupcommand: sqlite3 -readonly /data/a.db .dump\nk8up.io/backupcommand-container: db"));
+        assertThat(database("app/a.db-wal")
+                        .orElseThrow()
+                        .copiedLive(KubeObject.of(claim), List.of(KubeObject.of(pod)), false))
+                .isEqualTo(LocalizedMessage.of(
+                        AnnotationMessage.DATABASE_COPIED_LIVE,
+                        "shop/data-db-0",
+                        "SQLite",
+                        "k8up.io/backupcommand: sqlite3 -readonly -cmd '.timeout 30000' /data/a.db .dump\nk8up.io/backupcommand-container: db",
+                        0));
+        assertThat(database("app/meu orçamento.db-wal")
+                        .orElseThrow()
+                        .copiedLive(KubeObject.of(claim), List.of(KubeObject.of(pod)), true)
+                        .toString())
+                .contains("/path/to/database .dump", "jangada.dev/accept-live")
+                .doesNotContain("volumes.hooks");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sqlite3 /data/app.db .dump, v1/queue.db", "sh -c \"dump app.db queue.db\",", "/dump-all.sh,"})
+    void aCommandThatNamesOneSqliteFileDoesNotCoverAnother(String command, @Nullable String omitted) {
+        ObjectNode pod = tree("db-0");
+        pod.withObject("/metadata/annotations").put("k8up.io/backupcommand", command);
+        List<DatabaseFile> files = List.of(
+                new DatabaseFile(DatabaseKind.SQLITE, "app.db-wal"),
+                new DatabaseFile(DatabaseKind.SQLITE, "v1/queue.db-wal"));
+
+        assertThat(Database.omittedFromDump(files, files, List.of(KubeObject.of(pod))))
+                .isEqualTo(Optional.ofNullable(omitted));
     }
 
     @Test

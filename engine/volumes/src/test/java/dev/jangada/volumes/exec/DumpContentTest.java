@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.LocalizedMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -44,6 +45,14 @@ class DumpContentTest {
                         "shop/db-0",
                         LocalizedMessage.of(AnnotationMessage.COMMAND_EXITED_WITH_ERRORS, 0, "pg_dump: not found")));
         assertThat(ended(data, "").warnings(OptionalLong.empty())).isEmpty();
+    }
+
+    @Test
+    void aDumpOfALockedSqliteDatabaseFails() {
+        String output = "BEGIN TRANSACTION;\n/**** ERROR: (5) database is locked *****/\nROLLBACK; -- due to errors\n";
+
+        assertThatThrownBy(() -> ended(HexFormat.of().formatHex(output.getBytes(StandardCharsets.UTF_8)), ""))
+                .satisfies(hasProblem(AnnotationMessage.DUMP_ROLLED_BACK, "shop/db-0"));
     }
 
     @Test

@@ -45,8 +45,9 @@ public final class VolumesPlanCommand implements Callable<Integer> {
         Cluster cluster = hosts.applyTo(jangada.globals().cluster());
         VolumeSurvey survey = new BackupVolumes(cluster).plan();
         VolumePlan plan = survey.plan();
-        Map<VolumeName, List<LocalizedMessage>> unprotected =
-                survey.unprotected(cluster.settings().volumes().databaseCommands());
+        Map<VolumeName, List<LocalizedMessage>> unprotected = survey.unprotected(
+                cluster.settings().volumes().databaseCommands(),
+                cluster.settings().volumes().hooks());
         boolean isEnabled = cluster.settings().volumes().enabled();
         if (output.isJson()) {
             JsonOutput.print(jangada.terminal(), VolumeJson.of(plan, unprotected, isEnabled));

@@ -37,5 +37,6 @@ public enum VolumeDataMessage implements Message {
     LOAD_ASK,
     LOADING,
     LOADED,
-    LOAD_TARGET_NOT_LIVE
+    LOAD_TARGET_NOT_LIVE,
+    LOAD_INTERRUPTED
 }

@@ -9,6 +9,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.load.LoadDump;
@@ -21,6 +22,7 @@ import dev.jangada.volumes.store.VolumeSummary;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,6 +78,14 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                     Confirmation.requireWord(jangada, load.container().pod(), VolumeDataMessage.LOAD_ASK);
                     try (Progress progress = Progress.start(terminal)) {
                         load.run(progress.flow(terminal.text(VolumeDataMessage.LOADING))::at);
+                    } catch (CancellationException | Problem e) {
+                        if (!Interruption.caused(e)) {
+                            throw e;
+                        }
+                        terminal.note(
+                                VolumeDataMessage.LOAD_INTERRUPTED,
+                                load.container().podName());
+                        return ExitCode.INTERRUPTED.code();
                     }
                 }
                 printResult(load);

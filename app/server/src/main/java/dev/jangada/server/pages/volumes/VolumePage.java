@@ -24,6 +24,7 @@ import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
+import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.Section;
@@ -80,6 +81,7 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
         return sheet(
                 "restore",
                 text(VolumesPageMessage.RESTORE, format.moment(copy.data().time())),
+                when(copy.data().summary().isUnprotected(), p(Mark.WARN.with(VolumesPageMessage.RESTORE_UNPROTECTED))),
                 when(
                         copy.data().hasFiles() && !isDeleted,
                         p(VolumesPageMessage.RESTORE_IN_PLACE),

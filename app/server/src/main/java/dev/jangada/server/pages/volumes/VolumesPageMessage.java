@@ -67,5 +67,6 @@ enum VolumesPageMessage implements Message {
     RESTORE_DUMP,
     BROWSE,
     STATE_HELD,
-    STATE_UNPROTECTED
+    STATE_UNPROTECTED,
+    RESTORE_UNPROTECTED
 }
