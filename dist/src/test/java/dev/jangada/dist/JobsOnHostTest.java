@@ -2,6 +2,10 @@ package dev.jangada.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.kube.cluster.KubeconfigContext;
+import dev.jangada.kube.cluster.LiveCluster;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.S3Gateway;
@@ -12,12 +16,18 @@ import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.jobs.JobOptions;
+import dev.jangada.volumes.jobs.NodeJobs;
+import dev.jangada.volumes.mount.VolumeApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -255,6 +265,32 @@ final class JobsOnHostTest {
         assertThat(user.restore()).contains("The Job on node node2 cannot use the repository");
         lab.awaitReady("image", "files");
         assertThat(lab.exec("image", "files", CHECKSUMS)).isEqualTo(files);
+
+        user.backup();
+        assertThat(user.run("backup", "status").stdout())
+                .containsIgnoringWhitespaces("The last backup of the volumes took the slow way");
+        user.credentials("jobs", "job", JOB_SECRET);
+        user.backup();
+        assertThat(user.run("backup", "status").stdout()).doesNotContain("slow way");
+    }
+
+    @Test
+    void aSingleCommandRunsAgainInThePodThatReplacesALostOne(@TempDir Path state) {
+        var warnings = new ArrayList<Problem>();
+        String image = "localhost/jangada:" + PackageHost.VERSION;
+        var options = new JobOptions("kube-system", image, 1, 768, Duration.ofHours(1));
+        try (LiveSource live = LiveCluster.open(
+                        new KubeconfigContext(Optional.of(lab.cluster().kubeconfig()), Optional.empty(), "live"));
+                var jobs = new NodeJobs(new VolumeApi(live), options, Optional.empty(), state, warnings::add)) {
+            ConnectedHost node = jobs.connect("node2");
+            assertThat(node.output("echo", "first")).isEqualTo("first");
+
+            lab.kubectl("delete", "pods", "-n", "kube-system", "-l", "jangada.dev/job", "--grace-period=1");
+
+            assertThat(node.output("echo", "second")).isEqualTo("second");
+        }
+        assertThat(warnings).singleElement().asString().contains("The Job on node node2 was interrupted");
+        assertThat(jobs()).isEmpty();
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.files.Directories;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
-import dev.jangada.lab.JavaCommand;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.S3Gateway;
@@ -17,7 +16,7 @@ import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -102,7 +101,7 @@ class TotalLossTest {
         String checksum = lab.exec("shop", "web", CHECKSUMS);
         Path oldKubeconfig = Files.copy(lab.cluster().kubeconfig(), folder.resolve("old-kubeconfig"));
 
-        String sheet = protect(new Workstation("lost"));
+        String sheet = protect(workstation("lost", ""));
 
         List<String> objects = s3.objects(BUCKET, "");
         objects.forEach(name -> s3.put(BUCKET, name, new byte[200]));
@@ -110,11 +109,11 @@ class TotalLossTest {
         Directories.delete(folder.resolve("lost"));
 
         reinstall();
-        var first = new Workstation("first", passphrase(sheet));
+        var first = workstation("first", Workstation.passphrase(sheet));
         long start = System.nanoTime();
-        first.must(command(sheet, "repository rescue"));
-        first.must(command(sheet, "setup -r ~/rescued") + " --yes");
-        String report = first.must(command(sheet, "recover run") + " --yes");
+        first.must(Workstation.command(sheet, "repository rescue"));
+        first.must(Workstation.command(sheet, "setup -r ~/rescued") + " --yes");
+        String report = first.must(Workstation.command(sheet, "recover run") + " --yes");
         assertRestored(oldKubeconfig, checksum);
         System.out.printf(
                 "# from the bucket's versions to the rows: %d s%n",
@@ -122,8 +121,8 @@ class TotalLossTest {
         assertThat(report).contains("ok: 2 volumes were restored", "jangada volumes load ", "--from backup:@now");
 
         reinstall();
-        var second = new Workstation("second", passphrase(sheet));
-        second.must(command(sheet, "setup -r sftp:") + " --yes");
+        var second = workstation("second", Workstation.passphrase(sheet));
+        second.must(Workstation.command(sheet, "setup -r sftp:") + " --yes");
         killWhileItWritesVolumes(second.start("jangada recover run --from backup:@now --yes"));
         second.must("jangada recover resume");
         assertRestored(oldKubeconfig, checksum);
@@ -141,7 +140,7 @@ class TotalLossTest {
         station.must(
                 "jangada setup --cluster production --no-schedule --yes --kubeconfig %s -r s3:%s/%s/production --copy %s"
                         .formatted(lab.cluster().kubeconfig(), s3.endpoint(), BUCKET, nas.url(folder.resolve("nas"))));
-        Path settings = station.home.resolve(".config/jangada/clusters/production/jangada.yaml");
+        Path settings = station.home().resolve(".config/jangada/clusters/production/jangada.yaml");
         Files.writeString(
                 settings, Files.readString(settings).replaceFirst("(?m)^repository:\\n", "$0  protectFor: 30d\n"));
         try (ChildJvm recorder = station.start("jangada backup record")) {
@@ -156,35 +155,13 @@ class TotalLossTest {
             station.must("jangada backup copy");
             assertThat(station.run("jangada status --timeout 120s").stdout()).contains("protected until");
         }
-        try (Stream<Path> files = Files.list(station.home.resolve(".config/jangada"))) {
-            String sheet = Files.readString(files.filter(file -> file.toString().endsWith("recovery-sheet.txt"))
-                    .findAny()
-                    .orElseThrow());
-            System.out.println(sheet);
-            return sheet;
-        }
+        return station.sheet();
     }
 
     private void reinstall() {
         lab = lab.reinstall();
         // The hosts have no registry to pull it from.
         lab.installPostgres();
-    }
-
-    private static String passphrase(String sheet) {
-        return sheet.lines()
-                .filter(line -> line.matches(" {4}\\S+"))
-                .findFirst()
-                .orElseThrow()
-                .strip();
-    }
-
-    private static String command(String sheet, String beginning) {
-        return sheet.lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith("jangada " + beginning))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void killWhileItWritesVolumes(ChildJvm recovery) {
@@ -235,58 +212,20 @@ class TotalLossTest {
                 new byte[0]);
     }
 
-    /** An empty home directory with what the sheet says to keep: the SSH keys and the S3 credentials. It knows the host keys. */
-    private final class Workstation {
-
-        private final Path home;
-        private JavaCommand jangada;
-
-        Workstation(String name) throws IOException {
-            home = folder.resolve(name);
-            Path ssh = Files.createDirectories(home.resolve(".ssh"));
-            Files.writeString(ssh.resolve("config"), "Host 127.0.0.1\n  IdentityFile " + nas.key() + "\n");
-            Files.copy(lab.cluster().privateKey(), ssh.resolve("id_ed25519"), StandardCopyOption.COPY_ATTRIBUTES);
-            Files.writeString(
-                    ssh.resolve("known_hosts"),
-                    Files.readString(lab.cluster().knownHosts()).replaceAll("(?m)^node.,", "")
-                            + Files.readString(nas.knownHosts()));
-            jangada = PackagedProgram.command()
-                    .withOptions("-Duser.home=" + home, "-XX:TieredStopAtLevel=4")
-                    .withEnvironment("HOME", home.toString())
-                    .withEnvironment("AWS_ACCESS_KEY_ID", s3.accessKey())
-                    .withEnvironment("AWS_SECRET_ACCESS_KEY", s3.secretKey());
-        }
-
-        Workstation(String name, String passphrase) throws IOException {
-            this(name);
-            jangada = jangada.withEnvironment("JANGADA_PASSWORD", passphrase);
-        }
-
-        ChildJvm start(String line) {
-            System.out.println("$ " + line);
-            return jangada.start(Stream.of(line.replace("~", home.toString()).split(" "))
-                    .skip(1)
-                    .toArray(String[]::new));
-        }
-
-        CommandResult run(String line) {
-            long start = System.nanoTime();
-            try (ChildJvm process = start(line)) {
-                CommandResult result = process.awaitEnd(PATIENCE);
-                System.out.printf(
-                        "%s%s# exit %d, %d s%n%n",
-                        result.stdout(),
-                        result.stderr(),
-                        result.exit(),
-                        Duration.ofNanos(System.nanoTime() - start).toSeconds());
-                return result;
-            }
-        }
-
-        String must(String line) {
-            CommandResult result = run(line);
-            assertThat(result.exit()).as(line).isZero();
-            return result.stdout() + result.stderr();
-        }
+    /** A workstation with what the sheet says to keep: the SSH keys and the S3 credentials. */
+    private Workstation workstation(String name, String passphrase) throws IOException {
+        var station = new Workstation(
+                        folder.resolve(name),
+                        lab.cluster().privateKey(),
+                        lab.cluster().knownHosts(),
+                        passphrase)
+                .with("AWS_ACCESS_KEY_ID", s3.accessKey())
+                .with("AWS_SECRET_ACCESS_KEY", s3.secretKey());
+        Files.writeString(station.home().resolve(".ssh/config"), "Host 127.0.0.1\n  IdentityFile " + nas.key() + "\n");
+        Files.writeString(
+                station.home().resolve(".ssh/known_hosts"),
+                Files.readString(nas.knownHosts()),
+                StandardOpenOption.APPEND);
+        return station;
     }
 }

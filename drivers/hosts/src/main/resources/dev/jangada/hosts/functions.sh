@@ -26,3 +26,8 @@ set_attributes() {
   [ -z "$2" ] || chmod -- "$2" "$1"
   [ -z "$7" ] || touch -h -d "$7" -- "$1"
 }
+
+# SELinux labels depend on the path, but a file keeps its label when it is renamed. Arguments: those of restorecon.
+relabel() {
+  ! selinuxenabled 2>/dev/null || restorecon "$@" || :
+}

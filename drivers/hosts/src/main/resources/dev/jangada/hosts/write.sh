@@ -35,4 +35,5 @@ if [ "$type" = DIRECTORY ]; then
 else
   mv -fT -- "$new/it" "$name"
 fi
+relabel -- "$name"
 sync -- .

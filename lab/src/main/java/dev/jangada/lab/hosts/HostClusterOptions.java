@@ -20,6 +20,8 @@ public final class HostClusterOptions {
     int disk = 1_024;
     final List<String> mounted = new ArrayList<>();
     Optional<String> subnet = Optional.empty();
+    String clusterConfiguration = "";
+    String namePrefix = "node";
 
     /** The usual cluster. */
     public HostClusterOptions() {}
@@ -107,6 +109,12 @@ public final class HostClusterOptions {
      */
     public HostClusterOptions reinstalledAt(String formerSubnet) {
         subnet = Optional.of(formerSubnet);
+        return layout(Layout.KUBEADM);
+    }
+
+    /** Lets kubeadm install the cluster with more fields in its ClusterConfiguration, given as lines of YAML. Such a cluster is not cached. */
+    public HostClusterOptions clusterConfiguration(String fields) {
+        clusterConfiguration = fields;
         return layout(Layout.KUBEADM);
     }
 

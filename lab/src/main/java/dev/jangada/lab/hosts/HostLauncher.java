@@ -42,7 +42,7 @@ final class HostLauncher {
         this.detached = detached;
         this.nodes = IntStream.rangeClosed(1, options.masters + options.workers)
                 .mapToObj(number -> new Node(
-                        "node" + number,
+                        options.namePrefix + number,
                         network.address(FIRST_ADDRESS + number - 1),
                         number <= options.masters,
                         number))

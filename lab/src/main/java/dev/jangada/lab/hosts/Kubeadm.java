@@ -86,10 +86,18 @@ final class Kubeadm {
         }
     }
 
-    /** Installs the cluster on prepared hosts, one host at a time. */
-    void install(Map<Node, SystemdHost> hosts) {
+    /**
+     * Installs the cluster on prepared hosts, one host at a time.
+     *
+     * @param fields more lines for the ClusterConfiguration
+     */
+    void install(Map<Node, SystemdHost> hosts, String fields) {
         hosts.forEach((node, host) -> {
-            host.write("/root/kubeadm.yaml", node.number() == 1 ? initConfiguration(node) : joinConfiguration(node));
+            host.write(
+                    "/root/kubeadm.yaml",
+                    node.number() == 1
+                            ? initConfiguration(node).replace("controlPlaneEndpoint:", fields + "controlPlaneEndpoint:")
+                            : joinConfiguration(node));
             run(host, "systemctl start containerd");
             run(host, (node.number() == 1 ? "kubeadm init --upload-certs" : "kubeadm join") + " --config kubeadm.yaml");
             if (node.master()) {

@@ -46,10 +46,12 @@ final class KubeadmInstallation implements Installation {
 
     /** Creates the cluster's network, and runs kubeadm unless the cache has its result. */
     static KubeadmInstallation open(Path folder, HostClusterOptions options, boolean detached) {
-        if (options.subnet.isPresent()) {
+        if (options.subnet.isPresent() || !options.clusterConfiguration.isEmpty()) {
             // Never from the cache: a reinstalled cluster is younger than the backups of the lost one.
-            var launcher = new HostLauncher(
-                    folder, HostNetwork.create(folder, options.subnet.get(), detached), options, detached);
+            HostNetwork network = options.subnet
+                    .map(subnet -> HostNetwork.create(folder, subnet, detached))
+                    .orElseGet(() -> HostNetwork.create(folder, detached));
+            var launcher = new HostLauncher(folder, network, options, detached);
             return new KubeadmInstallation(launcher, options, new SavedDisks(folder.resolve("installed")));
         }
         return SavedDisks.claim(
@@ -75,7 +77,7 @@ final class KubeadmInstallation implements Installation {
 
     private void install() {
         Map<Node, SystemdHost> hosts = launcher.boot(0, (node, files) -> kubeadm.prepare(node, files, true));
-        kubeadm.install(hosts);
+        kubeadm.install(hosts, options.clusterConfiguration);
         hosts.values().forEach(SystemdHost::cutPower);
         disks.save(hosts);
         hosts.values().forEach(SystemdHost::close);

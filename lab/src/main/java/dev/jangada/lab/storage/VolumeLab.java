@@ -56,6 +56,11 @@ public final class VolumeLab implements AutoCloseable {
         return start(Run.newFolder("hosts-"), options -> options.layout(layout), workers, false);
     }
 
+    /** The same with a cluster that kubeadm installs with other options. */
+    public static VolumeLab start(UnaryOperator<HostClusterOptions> installer, int workers) {
+        return start(Run.newFolder("hosts-"), installer, workers, false);
+    }
+
     /** Starts the hosts in a directory; detached ones outlive this JVM. */
     public static VolumeLab start(Path folder, int workers, boolean detached) {
         return start(folder, options -> options.layout(Layout.KUBEADM), workers, detached);

@@ -14,6 +14,7 @@ import dev.jangada.kube.dump.DumpResult;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.backup.StoredEtcdData;
 import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.installation.Installation;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.workstation.SavedSettings;
 import dev.jangada.problem.ExitCode;
@@ -58,6 +59,10 @@ final class BackupExportCommand implements Callable<Integer> {
     @Nullable
     private Path settings;
 
+    @Option(names = "--installation", paramLabel = "DIR", descriptionKey = "backup.export.installation")
+    @Nullable
+    private Path installation;
+
     @Mixin
     private BackupAccessOptions use;
 
@@ -69,7 +74,10 @@ final class BackupExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = jangada.terminal();
-        if (Stream.of(dump, etcd, tar, settings).filter(Objects::nonNull).count() != 1) {
+        if (Stream.of(dump, etcd, tar, settings, installation)
+                        .filter(Objects::nonNull)
+                        .count()
+                != 1) {
             throw new Problem(ExitCode.USAGE, BackupCommandMessage.EXPORT_ONE_FORM);
         }
         var name = (SourceName.StoredBackup) SourceName.parse(
@@ -109,6 +117,10 @@ final class BackupExportCommand implements Callable<Integer> {
                 }
             } else if (settings != null) {
                 settings(backups.settings(backup), settings);
+            } else if (installation != null) {
+                Installation written = backups.installation(backup, installation, terminal.locale());
+                written.notes(Optional.empty()).forEach(terminal::warn);
+                terminal.paragraph(terminal.text(written.instruction()));
             } else if (dump != null) {
                 return dump(backups.objects(backup), backup.sourceName(), dump);
             }

@@ -108,5 +108,6 @@ enum RecoverMessage implements Message {
     OWN_PROCEDURE,
     OWN_STEP,
     OWN_NEXT,
-    CASE_UNDECIDED
+    CASE_UNDECIDED,
+    NEXT_SETUP
 }

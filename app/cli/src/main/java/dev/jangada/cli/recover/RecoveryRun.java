@@ -88,6 +88,12 @@ record RecoveryRun(ProcedureDialog dialog, Recover recover) {
         ReportLayout layout = new ReportText(terminal, report, recover, dialog::forSameHosts).layout();
         recover.saveReport(report, layout.markdown());
         layout.print();
+        if (recover.awaitsSetup()) {
+            terminal.line("");
+            terminal.say(
+                    RecoverMessage.NEXT_SETUP,
+                    "jangada " + dialog.jangada().globals().followUp("setup"));
+        }
         return (report.hasFailedChecks() ? ExitCode.INCOMPLETE : ExitCode.DONE).code();
     }
 

@@ -83,6 +83,18 @@ final class DataText {
         });
     }
 
+    /** Only names the dumps. The report has their commands, when the databases can run. */
+    static void nameDumps(Terminal terminal, List<Reason> notes) {
+        List<String> names = notes.stream()
+                .filter(note -> note.message().isAboutDump())
+                .map(note -> String.valueOf(note.arguments().getFirst()))
+                .distinct()
+                .toList();
+        if (!names.isEmpty()) {
+            terminal.say(RestoreCommandMessage.RESTORE_DUMPS, String.join(", ", names));
+        }
+    }
+
     private static StoredData files(PlanEntry entry) {
         return entry.data().flatMap(PlannedData::files).orElseThrow();
     }

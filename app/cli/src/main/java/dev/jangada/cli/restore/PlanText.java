@@ -191,9 +191,10 @@ final class PlanText {
                 // Only another cluster is likely to lack the cluster-scoped objects of the source.
                 .filter(note -> note.message() != RestoreMessage.CLUSTER_SCOPE || !header.sameCluster() || isDetailed())
                 .forEach(note -> terminal.say(RestoreCommandMessage.RESTORE_NOTE, note.in(terminal.locale())));
-        // Otherwise the report has them, when the database can run.
         if (header.writes() == 0) {
             DataText.printDumps(terminal, header.notes());
+        } else {
+            DataText.nameDumps(terminal, header.notes());
         }
     }
 

@@ -9,6 +9,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.schedule.TimerSupport;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.setup.DatabaseSetup;
 import dev.jangada.operations.setup.RestoredCluster;
 import dev.jangada.operations.setup.SettingsRestore;
 import dev.jangada.operations.setup.SetupPlan;
@@ -20,7 +21,9 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,9 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = "--new-sheet", descriptionKey = "setup.new-sheet")
     private boolean newSheet;
 
+    @Option(names = "--address", paramLabel = "NAME=ADDRESS", descriptionKey = "setup.address")
+    private Map<String, String> addresses = new LinkedHashMap<>();
+
     @Option(names = "--new-cluster", descriptionKey = "setup.new-cluster")
     private boolean newCluster;
 
@@ -112,6 +118,11 @@ public final class SetupCommand implements Callable<Integer> {
         var questions = new SetupQuestions(terminal, globals.yes(), dryRun.isOn());
         Cluster shell =
                 user.withDialog(user.notices(), new SetupPrompt(user.user().prompt(), request.hostKeys(), questions));
+        Optional<DatabaseSetup> databases = protectDatabases ? DatabaseSetup.plan(shell, request) : Optional.empty();
+        if (databases.isPresent()) {
+            protect(databases.get());
+            return ExitCode.DONE.code();
+        }
         var wayBack = new WayBack(jangada, questions);
         try (SettingsRestore restore = SettingsRestore.find(shell, request).orElse(null)) {
             if (restore != null) {
@@ -123,13 +134,39 @@ public final class SetupCommand implements Callable<Integer> {
             }
         }
         Optional<RestoredCluster> restored = RestoredCluster.find(shell, request);
-        Optional<ExitCode> early = restored.flatMap(wayBack::await);
+        if (restored.isEmpty() && !addresses.isEmpty()) {
+            throw new Problem(ExitCode.USAGE, SetupCommandMessage.ADDRESS_WITHOUT_RESTORE);
+        }
+        Optional<ExitCode> early = restored.flatMap(cluster -> wayBack.await(cluster, addresses));
         if (early.isPresent()) {
             return early.get().code();
         }
         int code = setUp(shell, restored.map(RestoredCluster::request).orElse(request), questions, support);
         restored.ifPresent(cluster -> cluster.advice().forEach(note -> PlanText.note(terminal, note)));
         return code;
+    }
+
+    private void protect(DatabaseSetup databases) {
+        Terminal terminal = jangada.terminal();
+        terminal.say(SetupCommandMessage.DATABASES_PLAN, databases.file());
+        databases.notes().forEach(note -> PlanText.note(terminal, note));
+        if (!dryRun.isOn()) {
+            terminal.line("");
+            Confirmation.require(jangada, SetupCommandMessage.ASK_CONFIRM);
+            databases.write();
+            terminal.say(
+                    SetupCommandMessage.DATABASES_DONE,
+                    jangada.globals()
+                            .cluster()
+                            .hints()
+                            .command(
+                                    "jangada",
+                                    "backup",
+                                    "create",
+                                    "--volumes",
+                                    "--config",
+                                    databases.file().toString()));
+        }
     }
 
     private int setUp(Cluster shell, SetupRequest request, SetupQuestions questions, TimerSupport support)
@@ -187,7 +224,6 @@ public final class SetupCommand implements Callable<Integer> {
                 Optional.ofNullable(image),
                 newCluster,
                 newSheet,
-                protectDatabases,
                 timer);
     }
 

@@ -61,5 +61,11 @@ enum SetupCommandMessage implements Message {
     ASK_LOCK,
     STEP_PROTECT,
     ASK_IMAGE,
-    STEP_STATUS
+    STEP_STATUS,
+    RECOVERED_BUT_UNREACHABLE,
+    ADDRESS_WITHOUT_RESTORE,
+    ASK_MOVED,
+    ASK_ADDRESS,
+    DATABASES_PLAN,
+    DATABASES_DONE
 }

@@ -2,11 +2,14 @@ package dev.jangada.cli.setup;
 
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.hosts.inventory.Host;
 import dev.jangada.operations.setup.SetupDialog;
 import dev.jangada.operations.setup.SetupDialog.UnknownKey;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -75,6 +78,23 @@ record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun)
     @Override
     public void onProgress(LocalizedMessage step) {
         terminal.progress(terminal.text(step));
+    }
+
+    /** The new addresses of hosts that cannot be used, by their names. */
+    Map<String, String> addresses(List<Host> hosts) {
+        var addresses = new LinkedHashMap<String, String>();
+        if (!hosts.isEmpty()
+                && canAsk()
+                && !isDryRun
+                && Confirmation.answer(
+                        terminal,
+                        SetupCommandMessage.ASK_MOVED,
+                        hosts.size(),
+                        hosts.getFirst().name())) {
+            hosts.forEach(host -> ask(SetupCommandMessage.ASK_ADDRESS, host.name(), host.address())
+                    .ifPresent(address -> addresses.put(host.name(), address)));
+        }
+        return addresses;
     }
 
     /** Whether the user vouches for the programs and copies in restored settings. {@code --yes} does not. */

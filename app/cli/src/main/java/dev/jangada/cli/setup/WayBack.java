@@ -5,16 +5,18 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.operations.installation.Installation;
 import dev.jangada.operations.setup.RestoredCluster;
+import dev.jangada.operations.setup.RestoredCluster.Unusable;
 import dev.jangada.operations.setup.SettingsRestore;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.Settings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The part of a setup that restores settings from a repository, and leads to the recovery of their cluster. */
 record WayBack(Jangada jangada, SetupQuestions questions) {
@@ -74,16 +76,28 @@ record WayBack(Jangada jangada, SetupQuestions questions) {
         }
     }
 
-    /** Returns the exit code of the setup; empty if the cluster is back, and the setup goes on. */
-    Optional<ExitCode> await(RestoredCluster cluster) {
+    /**
+     * Returns the exit code of the setup; empty if the cluster is back, and the setup goes on.
+     *
+     * @param addresses the values of {@code --address}
+     */
+    Optional<ExitCode> await(RestoredCluster cluster, Map<String, String> addresses) {
         Terminal terminal = jangada.terminal();
         if (!questions.isDryRun()) {
             cluster.storeLogin();
+            cluster.storeAddresses(addresses);
         }
         return switch (cluster.look(!questions.isDryRun())) {
             case BACK -> Optional.empty();
             case RECOVERING -> {
-                terminal.say(SetupCommandMessage.STILL_RECOVERING, command(cluster, "recover", "resume"));
+                terminal.say(SetupCommandMessage.STILL_RECOVERING, cluster.command(List.of("recover", "resume")));
+                yield Optional.of(ExitCode.INCOMPLETE);
+            }
+            case RECOVERED -> {
+                terminal.say(
+                        SetupCommandMessage.RECOVERED_BUT_UNREACHABLE,
+                        cluster.command(List.of("recover", "plan")),
+                        cluster.command(List.of("setup", "--kubeconfig", "FILE")));
                 yield Optional.of(ExitCode.INCOMPLETE);
             }
             case AWAY -> Optional.of(leadToRecovery(cluster));
@@ -92,19 +106,23 @@ record WayBack(Jangada jangada, SetupQuestions questions) {
 
     private ExitCode leadToRecovery(RestoredCluster cluster) {
         Terminal terminal = jangada.terminal();
-        boolean isRecoverable = cluster.hasHosts() && cluster.awaited().isRecoverable();
-        List<Problem> unusable = cluster.hasHosts() ? cluster.testHosts(questions) : List.of();
-        unusable.stream().limit(MAX_LISTED).forEach(why -> PlanText.note(terminal, why.localized()));
+        List<Unusable> unusable = cluster.hasHosts() ? testHosts(cluster) : List.of();
+        unusable.stream()
+                .limit(MAX_LISTED)
+                .forEach(host -> PlanText.note(terminal, host.why().localized()));
         if (!unusable.isEmpty()) {
             PlanText.note(terminal, LocalizedMessage.of(SetupCommandMessage.HOSTS_UNUSABLE, unusable.size()));
         }
         terminal.line("");
-        terminal.say(SetupCommandMessage.NOT_BACK, command(cluster, "setup"));
-        terminal.line("");
+        terminal.say(SetupCommandMessage.NOT_BACK, cluster.command(List.of("setup")));
         String source = cluster.awaited().source();
-        if (isRecoverable) {
-            terminal.say(SetupCommandMessage.RECOVER_NEXT, command(cluster, "recover", "run", "--from", source));
+        if (cluster.hasHosts() && cluster.awaited().isRecoverable()) {
+            printInstallation(cluster);
+            terminal.line("");
+            terminal.say(
+                    SetupCommandMessage.RECOVER_NEXT, cluster.command(List.of("recover", "run", "--from", source)));
         } else {
+            terminal.line("");
             terminal.say(
                     SetupCommandMessage.RESTORE_NEXT,
                     ShellWords.of(List.of(
@@ -118,14 +136,39 @@ record WayBack(Jangada jangada, SetupQuestions questions) {
                             "NAME",
                             "--config",
                             cluster.file().toString())),
-                    command(cluster, "setup", "--new-cluster", "--kubeconfig", "FILE"));
+                    cluster.command(List.of("setup", "--new-cluster", "--kubeconfig", "FILE")));
         }
         return unusable.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
-    private static String command(RestoredCluster cluster, String... words) {
-        return ShellWords.of(Stream.of(List.of("jangada"), List.of(words), cluster.selection())
-                .flatMap(List::stream)
-                .toList());
+    /** Asks where the hosts are that cannot be used, and tests them again. */
+    private List<Unusable> testHosts(RestoredCluster cluster) {
+        List<Unusable> unusable = cluster.testHosts(questions);
+        Map<String, String> addresses = questions.addresses(
+                unusable.stream().flatMap(found -> found.host().stream()).toList());
+        cluster.storeAddresses(addresses);
+        return addresses.isEmpty() ? unusable : cluster.testHosts(questions);
+    }
+
+    private void printInstallation(RestoredCluster cluster) {
+        if (questions.isDryRun()) {
+            return;
+        }
+        Terminal terminal = jangada.terminal();
+        Installation installation;
+        try {
+            installation = cluster.installation(terminal.locale());
+        } catch (Problem problem) {
+            // Other distributions have their own procedure, which the recovery prints.
+            if (!Installation.isUnknown(problem)) {
+                PlanText.note(terminal, problem.localized());
+            }
+            return;
+        }
+        installation
+                .notes(Optional.of(endpoint -> cluster.command(List.of("setup", "--address", endpoint + "=ADDRESS"))))
+                .forEach(note -> PlanText.note(terminal, note));
+        terminal.line("");
+        terminal.paragraph(terminal.text(installation.instruction()));
     }
 }

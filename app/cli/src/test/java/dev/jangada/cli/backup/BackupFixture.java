@@ -229,7 +229,11 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
 
     /** Starts {@code jangada} in a process of its own. */
     public ChildJvm start(String... words) {
-        JavaCommand java = PackagedProgram.command().withOptions("-Djava.io.tmpdir=" + folder.resolve("tmp"));
+        return start(PackagedProgram.command(), words);
+    }
+
+    ChildJvm start(JavaCommand program, String... words) {
+        JavaCommand java = program.withOptions("-Djava.io.tmpdir=" + folder.resolve("tmp"));
         for (Map.Entry<String, String> each : environment().entrySet()) {
             java = java.withEnvironment(each.getKey(), each.getValue());
         }

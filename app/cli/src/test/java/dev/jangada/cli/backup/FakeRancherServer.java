@@ -101,7 +101,8 @@ final class FakeRancherServer implements AutoCloseable {
         host.write("/etc/rancher/node/password", "of the node");
         host.write(
                 "/etc/systemd/system/" + service + ".service",
-                "[Service]\nEnvironmentFile=-/etc/default/%N\nExecStart=" + command + "\n[Install]\nWantedBy=multi-user.target\n");
+                "[Service]\nEnvironmentFile=-/etc/default/%N\nExecStart=" + command
+                        + "\n[Install]\nWantedBy=multi-user.target\n");
         host.shell(
                 "mkdir -p %1$s/db; ln -s %1$s/token %1$s/agent-token; systemctl daemon-reload; systemctl enable --now %2$s"
                         .formatted(server, service));

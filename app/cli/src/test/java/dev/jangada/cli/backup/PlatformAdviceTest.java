@@ -107,7 +107,8 @@ final class PlatformAdviceTest {
             fixture.must("backup", "create");
         }
 
-        assertThat(fixture.must("recover", "plan")).containsIgnoringWhitespaces("bootstrap --recover-from=", "wipe ETCD instead");
+        assertThat(fixture.must("recover", "plan"))
+                .containsIgnoringWhitespaces("bootstrap --recover-from=", "wipe ETCD instead");
     }
 
     private static void node(ControlPlane cluster, String labels, String system) throws IOException {

@@ -1,8 +1,5 @@
 package dev.jangada.cli.backup;
 
-import java.util.stream.Collectors;
-import dev.jangada.lab.CommandResult;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +8,7 @@ import dev.jangada.cli.SmallCluster;
 import dev.jangada.etcd.storage.EtcdFile;
 import dev.jangada.etcd.storage.OpenOptions;
 import dev.jangada.etcd.storage.mvcc.KeyState;
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.EtcdCluster;
 import dev.jangada.lab.FakeKineDatabase;
@@ -18,10 +16,12 @@ import dev.jangada.lab.FakeRancherData;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -132,8 +132,10 @@ final class RancherTest {
         assertThat(lost.err()).contains("/var/lib/rancher/rke2/server/db");
     }
 
-    private static void assertANewHostGetsItsOptionsBack(BackupFixture fixture, SystemdHost host, Path exported) throws IOException {
-        String options = "/etc/systemd/system/rke2-server.service /etc/default/rke2-server /opt/rke2.yaml.d /etc/rancher";
+    private static void assertANewHostGetsItsOptionsBack(BackupFixture fixture, SystemdHost host, Path exported)
+            throws IOException {
+        String options =
+                "/etc/systemd/system/rke2-server.service /etc/default/rke2-server /opt/rke2.yaml.d /etc/rancher";
         String before = files(host, options);
         String commands = BackupFixture.json(fixture.must("recover", "plan", "-o", "json"))
                 .at("/ownProcedure/steps/1/commands")
@@ -141,8 +143,15 @@ final class RancherTest {
                 .map(JsonNode::asText)
                 .collect(Collectors.joining("\n"));
         Path archive = exported.resolveSibling("exported.tar");
-        var _ = CommandResult.of(List.of("tar", "-C", exported.toString(), "-cf", archive.toString(), "hosts"), new byte[0]).orFail();
-        var _ = host.run(Files.readAllBytes(archive), "sh", "-c", "mkdir /root/jangada-recovery && tar -C /root/jangada-recovery -x").orFail();
+        var _ = CommandResult.of(
+                        List.of("tar", "-C", exported.toString(), "-cf", archive.toString(), "hosts"), new byte[0])
+                .orFail();
+        var _ = host.run(
+                        Files.readAllBytes(archive),
+                        "sh",
+                        "-c",
+                        "mkdir /root/jangada-recovery && tar -C /root/jangada-recovery -x")
+                .orFail();
         host.shell("rm -r " + options);
 
         host.shell(commands);

@@ -1,14 +1,14 @@
 package dev.jangada.cli.backup;
 
-import dev.jangada.lab.CommandResult;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.lab.Parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.SmallCluster;
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeKineDatabase;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +100,8 @@ final class SnapshotCommandTest {
         Files.writeString(k0s.resolve("k0s.yaml"), "kind: ClusterConfig");
         String version = "--version=" + Parts.kubernetesVersion() + "+k0s";
         BackupFixture fixture;
-        try (ControlPlane cluster = ControlPlane.start(options -> options.withoutControllerManager().apiServerFlags(version))) {
+        try (ControlPlane cluster =
+                ControlPlane.start(options -> options.withoutControllerManager().apiServerFlags(version))) {
             cluster.etcd().save(k0s.resolve("etcd-snapshot.db"));
             String endpoints = "endpoints: [\"" + cluster.etcd().endpoint() + "\"]";
             fixture = BackupFixture.onDirectory(folder, cluster.kubeconfig());
@@ -115,18 +116,36 @@ final class SnapshotCommandTest {
                 assertThat(partial.err()).containsIgnoringWhitespaces("lacks the CAs");
             }
             BackupFixture.onDirectory(folder, cluster.kubeconfig())
-                    .addToCluster("etcd: {%s, snapshotCommand: [tar, -C, %s, -cz, etcd-snapshot.db, pki, k0s.yaml]}".formatted(endpoints, k0s));
+                    .addToCluster("etcd: {%s, snapshotCommand: [tar, -C, %s, -cz, etcd-snapshot.db, pki, k0s.yaml]}"
+                            .formatted(endpoints, k0s));
             fixture.must("backup", "create");
             fixture.must("backup", "verify", "latest");
         }
 
         assertThat(fixture.run("recover", "run").code()).isEqualTo(3);
-        JsonNode procedure = BackupFixture.json(fixture.must("recover", "plan", "-o", "json")).path("ownProcedure");
+        JsonNode procedure = BackupFixture.json(fixture.must("recover", "plan", "-o", "json"))
+                .path("ownProcedure");
         Path exported = Path.of(procedure.path("directory").asText());
-        List<String> commands = procedure.findValues("commands").stream().flatMap(JsonNode::valueStream).map(JsonNode::asText).toList();
-        assertThat(commands).contains("k0s restore --config-out /etc/k0s/k0s.yaml restore.tar.gz", "k0s install controller --config /etc/k0s/k0s.yaml");
-        String packing = String.join("\n", commands.subList(0, commands.indexOf("install -d /etc/k0s"))).replace("/root/jangada-recovery", "\"$0\"");
-        assertThat(CommandResult.of(List.of("sh", "-ec", packing + "; tar -tf restore.tar.gz; tar -xOf restore.tar.gz etcd-snapshot.db | cmp - snapshot.db", exported.toString()), new byte[0]).orFail().lines())
+        List<String> commands = procedure.findValues("commands").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .toList();
+        assertThat(commands)
+                .contains(
+                        "k0s restore --config-out /etc/k0s/k0s.yaml restore.tar.gz",
+                        "k0s install controller --config /etc/k0s/k0s.yaml");
+        String packing = String.join("\n", commands.subList(0, commands.indexOf("install -d /etc/k0s")))
+                .replace("/root/jangada-recovery", "\"$0\"");
+        assertThat(CommandResult.of(
+                                List.of(
+                                        "sh",
+                                        "-ec",
+                                        packing
+                                                + "; tar -tf restore.tar.gz; tar -xOf restore.tar.gz etcd-snapshot.db | cmp - snapshot.db",
+                                        exported.toString()),
+                                new byte[0])
+                        .orFail()
+                        .lines())
                 .containsExactly("etcd-snapshot.db", "k0s.yaml", "pki/", "pki/ca.key");
     }
 

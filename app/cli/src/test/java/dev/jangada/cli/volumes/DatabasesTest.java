@@ -182,7 +182,12 @@ final class DatabasesTest {
         lab.kubectl("annotate", "pvc", "data-valkey-0", "-n", BANK, "jangada.dev/accept-live=true");
         lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause=false");
         try {
-            trial.succeeds("setup", "--protect-databases", "--no-schedule", "--dry-run");
+            Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^drill:.*\n( +.*\n)*", ""));
+            trial.succeeds("setup", "--protect-databases", "--yes");
+            assertThat(settings)
+                    .content()
+                    .contains("pause: true", "databaseCommands: true")
+                    .doesNotContain("\ndrill:");
             volumes("pause: true, includeNamespaces: [bank]");
             assertThat(backup().values().stream()
                             .filter(volume ->
@@ -232,7 +237,12 @@ final class DatabasesTest {
                         "PGPASSWORD=$POSTGRES_PASSWORD psql -Atc 'SELECT count(*) FROM pg_replication_slots'"))
                 .isEqualTo("0\n");
         assertThat(trial.restore("--namespace-mapping=bank=large"))
-                .contains("jangada volumes load bank/mariadb-0.pod", "jangada volumes load bank/mongodb-0.pod");
+                .contains("jangada volumes load bank/mariadb-0.pod", "jangada volumes load bank/mongodb-0.pod")
+                .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod, bank/mongodb-0.pod");
+        assertThat(trial.succeeds("volumes", "restore", "data-mariadb-0", "-n", BANK, "--dry-run"))
+                .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod.");
+        assertThat(backups.run("volumes", "load", "bank/mariadb-0.pod", "--yes").err())
+                .containsIgnoringWhitespaces("Other clients are connected");
         assertThat(Bank.POSTGRES.check(lab, "large")).isPositive();
         delete("large");
 
@@ -250,6 +260,14 @@ final class DatabasesTest {
 
             assertThat(bank.check(lab, "loaded")).isGreaterThan(before);
         }
+        // The client ends while most of the dump is still on its way.
+        lab.exec(
+                "loaded",
+                "mariadb-0",
+                "MYSQL_PWD=$(cat /secret/password) mariadb -u root -e 'SET GLOBAL max_allowed_packet = 16384'");
+        CliResult failed = backups.run("volumes", "load", "bank/mariadb-0.pod", "-n", "loaded", "--yes");
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.err()).containsIgnoringWhitespaces("may be incomplete", "ERROR");
         delete("loaded");
     }
 
@@ -258,6 +276,8 @@ final class DatabasesTest {
     void theUsersOwnDumpWinsAndIsLoadedOnlyWithoutClients() throws IOException {
         // The dump has another password than the Pod, and drops a database that the target lacks.
         lab.exec(BANK, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -c 'CREATE DATABASE more'");
+        String template = "PGPASSWORD=$POSTGRES_PASSWORD psql -c 'CREATE DATABASE template_postgis IS_TEMPLATE true'";
+        lab.exec(BANK, "postgres-0", template);
         lab.kubectl(
                 "annotate",
                 "pod",
@@ -280,6 +300,7 @@ final class DatabasesTest {
 
         Bank.POSTGRES.create(lab, "dumped");
         long before = Bank.POSTGRES.check(lab, "dumped");
+        lab.exec("dumped", "postgres-0", template);
         trial.succeeds("volumes", "load", "bank/postgres.statefulset", "-n", "dumped", "--yes");
 
         assertThat(Bank.POSTGRES.check(lab, "dumped")).isGreaterThan(before);
@@ -372,9 +393,7 @@ final class DatabasesTest {
         lab.exec(BANK, "mariadb-0", "rm /data/app.db");
         assertThat(stored).containsOnlyKeys("data-mariadb-0", "mariadb-0.pod");
         assertThat(field(stored, "unprotected")).containsExactlyInAnyOrder("true", "false");
-        assertThat(backups.run("volumes", "load", "bank/mariadb-0.pod", "--dry-run")
-                        .err())
-                .containsIgnoringWhitespaces("may be from different times");
+        assertThat(stored.toString()).contains("may be from different times");
 
         // The client of the transfers is root, which may write to a replica.
         sql.accept("SET GLOBAL read_only = 1");
@@ -382,5 +401,28 @@ final class DatabasesTest {
         sql.accept("SET GLOBAL read_only = 0");
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.err()).containsIgnoringWhitespaces("This server is read-only");
+    }
+
+    @Test
+    @Order(8)
+    void anSqliteFileIsRestoredWithItsJournal() throws IOException {
+        volumes(
+                "pause: true, includeNamespaces: [bank], excludeClaims: [bank/*-postgres-0, bank/data-m*, bank/data-v*]");
+        assertThat(field(backup(), "consistency")).containsExactly("paused");
+        Bank.SQLITE.create(lab, "part");
+        Bank.SQLITE.startTransfers(lab, "part");
+
+        trial.succeeds(
+                "volumes",
+                "restore",
+                "data-sqlite-0",
+                "-n",
+                "part",
+                "--source-pvc=bank/data-sqlite-0",
+                "--path=accounts",
+                "--yes");
+
+        assertThat(Bank.SQLITE.check(lab, "part")).isPositive();
+        delete("part");
     }
 }

@@ -121,11 +121,15 @@ final class VolumeRecoveryTest {
         SystemdHost node = lab.cluster().host("node1");
         String lost = VolumeLab.LOCAL_PATH + "/by-app/cache";
         var _ = node.shell("rm -r " + lost);
+        // A stand-in for the programs of SELinux, which the host does not have.
+        node.write("/usr/local/bin/restorecon", "#!/bin/sh\n[ $# = 0 ] || echo \"$@\" >>/run/restorecon\n");
+        var _ = node.shell("cd /usr/local/bin; chmod 755 restorecon; ln -s restorecon selinuxenabled");
 
         CliResult recovered = trial.backups().run("recover", "run", "--from=backup:latest", "--yes");
 
         System.out.println(recovered.err() + recovered.out());
         assertThat(recovered.code()).as(recovered.err() + recovered.out()).isEqualTo(ExitCode.INCOMPLETE.code());
+        assertThat(node.read("/run/restorecon")).contains("-- " + VolumeLab.LOCAL_PATH + "/", Postgres.CLAIM);
         assertThat(recovered.out().replaceAll("\\s+", " "))
                 .contains(
                         "volume shop/data-db-0 on node1 (",

@@ -33,7 +33,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
         REFUSE,
         /** Files that differ are replaced, and files that the backup does not have are deleted, but only within the selected paths. */
         REPLACE,
-        /** As {@link #REPLACE}, and a selected path that the backup does not have is deleted instead of refused. For an undo. */
+        /** As {@link #REPLACE}, and a selected path that the backup does not have is deleted instead of refused. */
         REVERT
     }
 

@@ -77,8 +77,9 @@ final class EtcdDetector {
         String program = command.isEmpty() ? "" : command.getFirst();
         String wrapper = files.getOrDefault(program, "");
         if (wrapper.contains(" run ")) {
-            List<String> run =
-                    UnitFiles.words(wrapper).stream().filter(word -> !word.equals("$@")).toList();
+            List<String> run = UnitFiles.words(wrapper).stream()
+                    .filter(word -> !word.equals("$@"))
+                    .toList();
             return Optional.of(container(name, run, command, program));
         }
         if (command.contains("run")) {

@@ -98,7 +98,7 @@ public record HostFacts(
         }
     }
 
-        private record Output(FactsReport report, Optional<Duration> clockAhead) {}
+    private record Output(FactsReport report, Optional<Duration> clockAhead) {}
 
     private static HostFacts read(ConnectedHost host, Duration limit, Optional<Problem> withoutRoot) {
         Output output = RancherInstallation.followSettings(arguments -> run(host, limit, arguments), Output::report);
@@ -108,7 +108,8 @@ public record HostFacts(
     private static Output run(ConnectedHost host, Duration limit, List<String> arguments) {
         var output = new LimitedOutput(host, SCRIPT);
         var clock = new ClockMeasurement(Clock.systemUTC(), output);
-        Command script = RancherInstallation.command(RancherInstallation.FUNCTION + HostScript.text(HostFacts.class, SCRIPT), SCRIPT, arguments)
+        Command script = RancherInstallation.command(
+                        RancherInstallation.FUNCTION + HostScript.text(HostFacts.class, SCRIPT), SCRIPT, arguments)
                 .withInput(clock::input)
                 .within(limit);
         CommandResult result = host.run(script, clock);
@@ -119,7 +120,7 @@ public record HostFacts(
         return new Output(report, clock.ahead());
     }
 
-/**
+    /**
      * Parses a recorded output of the script that {@link #read} runs as root.
      *
      * @param mark the argument that the script was given

@@ -1,6 +1,5 @@
 package dev.jangada.hosts.facts;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param store where this host keeps the cluster's data; empty on an agent, on a server without data, and without root's rights
  * @param optionFiles its unit, environment files and settings, which can be outside {@link #SETTINGS}
  */
-public record RancherInstallation(Platform platform, String dataDirectory, Optional<Store> store, List<String> optionFiles) {
+public record RancherInstallation(
+        Platform platform, String dataDirectory, Optional<Store> store, List<String> optionFiles) {
 
     /** The settings and units of servers and agents. */
     public static final List<String> SETTINGS = Stream.concat(
@@ -62,7 +63,7 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
     }
 
     /**
-          * Looks only for k3s and RKE2, which is faster than {@link HostFacts#read}.
+     * Looks only for k3s and RKE2, which is faster than {@link HostFacts#read}.
      *
      * @throws Problem if the connection is lost
      */
@@ -70,13 +71,15 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
         return parse(followSettings(
                 arguments -> new FactsReport(
                         arguments.getFirst(),
-                        host.run(command(FUNCTION + "rancher \"$@\"", "rancher.sh", arguments)).text()),
+                        host.run(command(FUNCTION + "rancher \"$@\"", "rancher.sh", arguments))
+                                .text()),
                 report -> report));
     }
 
     /** The command line for a script that calls the function. */
     static Command command(String script, String name, List<String> arguments) {
-        return Command.of(Stream.concat(Stream.of("sh", "-c", script, name), arguments.stream()).toArray(String[]::new));
+        return Command.of(Stream.concat(Stream.of("sh", "-c", script, name), arguments.stream())
+                .toArray(String[]::new));
     }
 
     /** Runs such a script again if its unit names another configuration file, and once more if that names another data directory. */
@@ -86,7 +89,8 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
         for (int run = 0; run < 2; run++) {
             Optional<List<String>> places = new RancherSettings(output.apply(result)).otherPlaces();
             if (places.isPresent()) {
-                result = script.apply(Stream.concat(mark.stream(), places.get().stream()).toList());
+                result = script.apply(
+                        Stream.concat(mark.stream(), places.get().stream()).toList());
             }
         }
         return result;
@@ -98,11 +102,12 @@ public record RancherInstallation(Platform platform, String dataDirectory, Optio
                 .findFirst()
                 .map(platform -> {
                     var settings = new RancherSettings(report);
-                    return new RancherInstallation(platform, settings.dataDirectory(), settings.store(), settings.files());
+                    return new RancherInstallation(
+                            platform, settings.dataDirectory(), settings.store(), settings.files());
                 });
     }
 
-/** The systemd service of a server. */
+    /** The systemd service of a server. */
     public String service() {
         return platform == Platform.K3S ? "k3s" : "rke2-server";
     }

@@ -1,18 +1,18 @@
 package dev.jangada.hosts.facts;
 
-import java.util.HashMap;
 import dev.jangada.hosts.HostPath;
+import dev.jangada.hosts.facts.RancherInstallation.Store;
+import dev.jangada.hosts.facts.UnitFiles.Setting;
 import dev.jangada.kube.model.yaml.KubeYaml;
+import dev.jangada.problem.Problem;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.jangada.problem.Problem;
 import java.util.stream.Stream;
-import dev.jangada.hosts.facts.RancherInstallation.Store;
-import dev.jangada.hosts.facts.UnitFiles.Setting;
 
 /**
  * The options with which k3s or RKE2 starts, from the files that {@code rancher.sh} has printed. Source: k3s, pkg/configfilearg: the settings
@@ -36,7 +36,8 @@ final class RancherSettings {
         Map<String, String> units = report.parts("rancher-unit ");
         var unit = new UnitFiles(path.substring(path.lastIndexOf('/') + 1), units);
         unit.all("Environment")
-                .forEach(setting -> UnitFiles.words(setting.value()).forEach(word -> environment.putAll(EnvironmentFile.parse(word))));
+                .forEach(setting -> UnitFiles.words(setting.value())
+                        .forEach(word -> environment.putAll(EnvironmentFile.parse(word))));
         report.parts("rancher-environment ")
                 .values()
                 .forEach(text -> environment.putAll(EnvironmentFile.parse(text.replaceAll("(?m)^export ", ""))));
@@ -56,7 +57,8 @@ final class RancherSettings {
         try {
             KubeYaml.readLastOfFields(text).properties().stream()
                     .filter(field -> field.getValue().isValueNode())
-                    .forEach(field -> settings.put(field.getKey(), field.getValue().asText("")));
+                    .forEach(field ->
+                            settings.put(field.getKey(), field.getValue().asText("")));
         } catch (Problem _) {
             // The message could quote the token. If the file has moved the data, the backup says where it has looked.
         }
@@ -67,7 +69,8 @@ final class RancherSettings {
     }
 
     private Optional<String> variable(String suffix) {
-        return Optional.ofNullable(environment.get(name.toUpperCase(Locale.ROOT) + "_" + suffix)).filter(value -> !value.isEmpty());
+        return Optional.ofNullable(environment.get(name.toUpperCase(Locale.ROOT) + "_" + suffix))
+                .filter(value -> !value.isEmpty());
     }
 
     private Optional<String> option(String... names) {

@@ -1,7 +1,7 @@
 package dev.jangada.hosts.facts;
 
-import dev.jangada.problem.Problem;
 import dev.jangada.hosts.inventory.ansible.ShellWords;
+import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,10 @@ final class UnitFiles {
     }
 
     private void read(String path, String text) {
-        for (String line :
-                text.replaceAll("\\\\\\r?\\n\\s*", " ").lines().map(String::strip).toList()) {
+        for (String line : text.replaceAll("\\\\\\r?\\n\\s*", " ")
+                .lines()
+                .map(String::strip)
+                .toList()) {
             int equals = line.indexOf('=');
             if (equals <= 0 || line.charAt(0) == '#' || line.charAt(0) == ';') {
                 continue;
@@ -69,5 +71,4 @@ final class UnitFiles {
             return List.of(command.strip().split("\\s+"));
         }
     }
-
 }

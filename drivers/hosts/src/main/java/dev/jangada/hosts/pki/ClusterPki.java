@@ -173,15 +173,6 @@ public final class ClusterPki {
         return clusterUid;
     }
 
-    /** The files with the keys for encryption at rest. */
-    List<String> encryption() {
-        return files.entrySet().stream()
-                .filter(file -> isEncryption(file.getValue()))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
-    }
-
     /** Whether there is anything. */
     public boolean isEmpty() {
         return files.isEmpty();

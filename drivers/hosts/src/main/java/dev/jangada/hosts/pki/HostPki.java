@@ -101,13 +101,6 @@ public final class HostPki {
                 .toList();
     }
 
-    /** The files with keys for encryption at rest that the host does not have. */
-    public List<String> missingEncryption() {
-        return pki.encryption().stream()
-                .filter(path -> !known.containsKey(path))
-                .toList();
-    }
-
     /**
      * Puts CAs and keys of the backup in their places, and issues the host's certificates from them. Only files that are there already are
      * replaced, because not every host has the keys of the CAs. What was there is kept.

@@ -71,9 +71,13 @@ public final class SshConnector implements AutoCloseable {
             return otherWay.get().apply(host);
         }
         SshTarget target = target(host);
-        var command = new SshCommand(
-                SshCommands.of(host, bastion).words(), target.user().equals("root"));
-        return new SshHost(sessions.connect(target, host.password()), command, host.become(), prompt);
+        return new SshHost(sessions.connect(target, host.password()), command(host), host.become(), prompt);
+    }
+
+    /** The command line with which a user reaches a host. The host is not contacted. */
+    public SshCommand command(Host host) {
+        return new SshCommand(
+                SshCommands.of(host, bastion).words(), target(host).user().equals("root"));
     }
 
     /**

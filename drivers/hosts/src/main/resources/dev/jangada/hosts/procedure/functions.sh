@@ -35,6 +35,18 @@ case $verb in
     ;;
 esac
 
+# SELinux labels depend on the path, but a file keeps its label when it is renamed. Arguments: those of restorecon.
+relabel() {
+  ! selinuxenabled 2>/dev/null || restorecon "$@" || :
+}
+# Creates a directory and its parents, each with the label of its path. A new file only inherits that of its directory.
+make_labelled() {
+  [ -n "$1" ] && [ ! -d "$1" ] || return 0
+  case $1 in */*) make_labelled "${1%/*}" ;; esac
+  mkdir -p -- "$1"
+  relabel -- "$1"
+}
+
 answer() { if "$@"; then echo yes; else echo no; fi; }
 is_unit() { systemctl cat "$1" >/dev/null 2>&1; }
 is_held() { [ -e "/etc/systemd/system/$1.d/$dropin" ]; }

@@ -118,10 +118,7 @@ for each in $new; do
     old=$directory/$kept/$name-$number number=$((number + 1))
   done
   put "$each" "$directory/$name" "$old" || { rmdir -- "${old%/*}" 2>/dev/null; exit 1; }
-  # Labels depend on the path.
-  if selinuxenabled 2>/dev/null; then
-    restorecon -R -- "$directory/$name" || :
-  fi
+  relabel -R -- "$directory/$name"
   [ -e "$old" ] || [ -L "$old" ] || old=
   printf '%s\037%s\n' "$directory/$name" "$old" || :
   sync -f -- "$directory"

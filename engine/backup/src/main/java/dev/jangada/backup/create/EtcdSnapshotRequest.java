@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param prefix the API server's {@code --etcd-prefix}; detected if empty
  * @param archive the user's program, if the snapshot comes from elsewhere; k0s needs its archive nevertheless
  */
-public record EtcdSnapshotRequest(Source source, EncryptionConfiguration encryption, Optional<String> prefix, Optional<SnapshotProducer> archive) {
+public record EtcdSnapshotRequest(
+        Source source,
+        EncryptionConfiguration encryption,
+        Optional<String> prefix,
+        Optional<SnapshotProducer> archive) {
 
     /** Where a snapshot comes from. */
     public sealed interface Source {}

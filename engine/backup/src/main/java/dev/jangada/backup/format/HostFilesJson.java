@@ -39,7 +39,9 @@ final class HostFilesJson {
                     .put("dataDirectory", server.installation().dataDirectory())
                     .put("token", code(server.token()));
             server.installation().store().ifPresent(store -> json.put("store", code(store)));
-            server.installation().optionFiles().forEach(file -> json.withArrayProperty("optionFiles").add(file));
+            server.installation()
+                    .optionFiles()
+                    .forEach(file -> json.withArrayProperty("optionFiles").add(file));
         }
     }
 
@@ -60,7 +62,10 @@ final class HostFilesJson {
                         withCode(Platform.values(), json.path("distribution")).orElseThrow(),
                         json.required("dataDirectory").asText(),
                         withCode(RancherInstallation.Store.values(), json.path("store")),
- json.path("optionFiles").valueStream().map(JsonNode::asText).toList()),
+                        json.path("optionFiles")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()),
                 withCode(BackedUpServer.Token.values(), json.path("token")).orElse(BackedUpServer.Token.UNKNOWN));
     }
 

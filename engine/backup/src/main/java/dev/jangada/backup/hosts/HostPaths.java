@@ -111,20 +111,20 @@ final class HostPaths {
                 .filter(flag -> flag.getKey()
                         .matches("(?!log-file|encryption-provider-config|.*(ca|cert|key)-file).*-(file|config)"))
                 .map(Map.Entry::getValue);
-                return with(Stream.of(settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
+        return with(Stream.of(settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
                 .flatMap(paths -> paths));
     }
 
     private static List<String> with(Stream<String> others) {
-        Stream<String> elsewhere = others
-                .filter(path -> path.startsWith("/") && !path.startsWith("/run/") && HostPath.isSafe(path))
+        Stream<String> elsewhere = others.filter(
+                        path -> path.startsWith("/") && !path.startsWith("/run/") && HostPath.isSafe(path))
                 .filter(path -> ALL.stream().noneMatch(known -> HostPath.isBelow(known, path)))
                 .distinct()
                 .sorted();
         return Stream.concat(ALL.stream(), elsewhere).toList();
     }
 
-/** The directory of a certificate, because no setting names the key of the CA that is next to it. */
+    /** The directory of a certificate, because no setting names the key of the CA that is next to it. */
     private static String withNeighbors(String file, HostFacts facts) {
         String directory = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         boolean hasData = facts.etcd().stream().anyMatch(etcd -> HostPath.isBelow(directory, etcd.dataDirectory()));

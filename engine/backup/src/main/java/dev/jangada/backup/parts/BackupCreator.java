@@ -90,7 +90,15 @@ public final class BackupCreator {
             var parent = new ParentObjects(repository, earlier.backups(), request.tool());
             BackupInputs inputs =
                     BackupInputs.open(request, snapshot, () -> hosts.await().keys());
-            made = write(writer, new CaptureContext(request, writer.root(), inputs, parent, hosts, earlier.circumstances().skipped().contains(Hold.HOSTS)));
+            made = write(
+                    writer,
+                    new CaptureContext(
+                            request,
+                            writer.root(),
+                            inputs,
+                            parent,
+                            hosts,
+                            earlier.circumstances().skipped().contains(Hold.HOSTS)));
         }
         return new CreatedBackup(
                 new Backup(made.written.id(), made.written.snapshot()),

@@ -1,6 +1,5 @@
 package dev.jangada.backup.parts;
 
-import dev.jangada.kube.model.Platform;
 import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.etcd.ImportedSnapshot;
@@ -12,6 +11,7 @@ import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.model.Gap;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.Platform;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
@@ -120,7 +120,8 @@ record BackupInputs(
 
     /** Whether the version of the API server, or else that in the snapshot, is one of k0s. */
     boolean isK0s() {
-        Optional<String> version = api.or(() -> etcd).flatMap(source -> source.provenance().kubernetesVersion());
+        Optional<String> version =
+                api.or(() -> etcd).flatMap(source -> source.provenance().kubernetesVersion());
         return Platform.of(version, Optional.empty()).equals(Optional.of(Platform.K0S));
     }
 }

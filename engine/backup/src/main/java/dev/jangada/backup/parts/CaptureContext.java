@@ -20,4 +20,5 @@ record CaptureContext(
         DirectoryWriter root,
         BackupInputs inputs,
         ParentObjects parent,
-        Background<HostFilesCapture> hosts, boolean skipsHosts) {}
+        Background<HostFilesCapture> hosts,
+        boolean skipsHosts) {}

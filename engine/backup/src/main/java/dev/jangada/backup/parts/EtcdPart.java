@@ -1,11 +1,10 @@
 package dev.jangada.backup.parts;
 
 import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
-import dev.jangada.kube.model.Gap;
 import dev.jangada.backup.etcd.ImportedSnapshot;
 import dev.jangada.backup.etcd.SnapshotProducer;
-import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.etcd.TakenSnapshot;
 import dev.jangada.backup.etcd.WorkingSnapshot;
 import dev.jangada.backup.format.BackupLayout;
@@ -15,6 +14,7 @@ import dev.jangada.backup.hosts.EncryptionKeyTrial;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
 import dev.jangada.backup.verify.Verification;
+import dev.jangada.kube.model.Gap;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.chunk.Chunking;
@@ -32,8 +32,7 @@ final class EtcdPart implements BackupPart {
     @Override
     public void capture(CaptureContext context, ManifestDraft manifest) {
         BackupInputs inputs = context.inputs();
-        manifest.etcd = inputs.taken()
-                .map(taken -> store(context, taken, manifest));
+        manifest.etcd = inputs.taken().map(taken -> store(context, taken, manifest));
         manifest.encryptedValues = inputs.encryption().map(EncryptionKeyTrial.Result::values);
         inputs.gap().ifPresent(manifest.gaps::add);
         manifest.warnings.addAll(inputs.warnings());
@@ -42,13 +41,16 @@ final class EtcdPart implements BackupPart {
         }
     }
 
-        private static EtcdSnapshotInfo store(CaptureContext context, TakenSnapshot taken, ManifestDraft manifest) {
+    private static EtcdSnapshotInfo store(CaptureContext context, TakenSnapshot taken, ManifestDraft manifest) {
         DirectoryWriter root = context.root();
         try (DirectoryWriter directory = root.directory(BackupLayout.ETCD, BackupLayout.directory())) {
             // Without a time of its own, the snapshot of an unchanged etcd is an identical tree entry, and its long
             // list of blobs is stored once.
             TakenSnapshot.FileSink sink = (name, size, content) -> directory.file(
-                    name, BackupLayout.file(Instant.EPOCH), observed(content, size, context.request().progress()), Chunking.ETCD);
+                    name,
+                    BackupLayout.file(Instant.EPOCH),
+                    observed(content, size, context.request().progress()),
+                    Chunking.ETCD);
             if (context.inputs().isK0s() && !(taken instanceof ImportedSnapshot imported && imported.hasArchive())) {
                 storeArchive(context.request(), sink).ifPresent(manifest.gaps::add);
             }
@@ -56,7 +58,7 @@ final class EtcdPart implements BackupPart {
         } catch (IOException e) {
             throw taken.snapshot().failure(e);
         }
-if (taken instanceof WorkingSnapshot.Taken ofMember) {
+        if (taken instanceof WorkingSnapshot.Taken ofMember) {
             root.file(
                     BackupLayout.SNAPSHOT_RECORD,
                     BackupLayout.file(taken.takenAt()),
@@ -71,7 +73,8 @@ if (taken instanceof WorkingSnapshot.Taken ofMember) {
         Optional<SnapshotProducer> program = request.etcd().flatMap(EtcdSnapshotRequest::archive);
         ImportedSnapshot output;
         try {
-            output = ImportedSnapshot.take(program.orElseThrow(() -> missing), request.workFolder(), request.clock(), () -> {});
+            output = ImportedSnapshot.take(
+                    program.orElseThrow(() -> missing), request.workFolder(), request.clock(), () -> {});
         } catch (Problem problem) {
             return Optional.of(new Gap(BackupEtcdSnapshot.ARCHIVE_PATH, problem));
         }
@@ -81,7 +84,8 @@ if (taken instanceof WorkingSnapshot.Taken ofMember) {
                     sink.accept(name, size, content);
                 }
             });
-            return Optional.of(new Gap(BackupEtcdSnapshot.ARCHIVE_PATH, missing)).filter(_ -> !output.hasArchive());
+            return Optional.of(new Gap(BackupEtcdSnapshot.ARCHIVE_PATH, missing))
+                    .filter(_ -> !output.hasArchive());
         }
     }
 

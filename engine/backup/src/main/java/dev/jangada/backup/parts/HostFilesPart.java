@@ -48,7 +48,8 @@ final class HostFilesPart implements BackupPart {
         manifest.warnings.addAll(files.warnings());
         context.inputs().taken().ifPresent(taken -> {
             EtcdFileData data = taken.snapshot().data(taken.takenAt(), taken.source());
-            TokenTrial trial = TokenTrial.run(data.at(data.currentRevision(), BootstrapData.PREFIX), files, context.skipsHosts());
+            TokenTrial trial =
+                    TokenTrial.run(data.at(data.currentRevision(), BootstrapData.PREFIX), files, context.skipsHosts());
             manifest.hostFiles = files.summary().with(trial.servers());
             trial.gap().ifPresent(manifest.gaps::add);
             manifest.warnings.addAll(trial.warnings());

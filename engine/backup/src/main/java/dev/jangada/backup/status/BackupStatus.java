@@ -123,7 +123,12 @@ public record BackupStatus(
         try {
             ChangeLog log = ChangeLog.open(repository, cluster);
             recorder = RecorderStatus.of(log, evidence.last(Kind.CHANGES, cluster));
-            isRecorderExpected = recorder.map(known -> !known.isOff()).orElseGet(() -> RecorderStatus.isMissing(log));
+            boolean isLost = recorder.filter(
+                            known -> reader.isOfLostMachine(known.storedUpTo().time()))
+                    .isPresent();
+            isRecorderExpected =
+                    !isLost && recorder.map(known -> !known.isOff()).orElseGet(() -> RecorderStatus.isMissing(log));
+            recorder = recorder.filter(_ -> !isLost);
             if (recorder.isEmpty()) {
                 recorderUnknown = log.warnings().stream().findFirst();
             }

@@ -134,6 +134,11 @@ public record StatusRequest(
             return Optional.empty();
         }
 
+        /** Whether a time is before the settings were restored on this machine, so that what ran then no longer protects anything. */
+        default boolean isOfLostMachine(Instant time) {
+            return false;
+        }
+
         /** Opens the repository each time, and closes it afterwards. */
         static BackupsReader opening(Supplier<Repository> opener) {
             return reader -> {

@@ -35,6 +35,7 @@ final class VolumeFindings {
         if (!volumes.unprotected().isEmpty()) {
             findings.add(unprotected(volumes, next));
         }
+        volumes.fallback().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_STREAMED, why)));
         if (volumes.hasManualFailures()) {
             findings.add(StatusFinding.of(
                     FindingType.MANUAL_VOLUMES_FAILED,

@@ -56,6 +56,8 @@ repair_resolver() {
   # A mount point, as in containers, cannot be replaced by renaming.
   { cp -p "$target" "$target.jangada" && printf '%s\n' "$text" >"$target.jangada" && mv "$target.jangada" "$target"; } 2>/dev/null ||
     { rm -f "$target.jangada" && printf '%s\n' "$text" >"$target"; }
+  # NetworkManager may write only a file with the label of this path.
+  ! selinuxenabled 2>/dev/null || restorecon -- "$target" || :
 }
 
 remove_rules() { # iptables or ip6tables

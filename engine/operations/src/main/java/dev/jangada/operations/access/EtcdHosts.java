@@ -70,7 +70,8 @@ public final class EtcdHosts implements AutoCloseable {
                     .ifPresent(server -> databases.add(new HostDatabase(open, server)));
             facts.withoutRoot().ifPresent(problems::add);
             facts.rancher()
-                    .filter(server -> server.has(RancherInstallation.Store.NONE) || server.store().isEmpty())
+                    .filter(server -> server.has(RancherInstallation.Store.NONE)
+                            || server.store().isEmpty())
                     .ifPresent(server -> problems.add(new Problem(
                             ExitCode.FAILED, AccessMessage.NO_DATASTORE, host.name(), server.serverDirectory())));
         } catch (Problem problem) {

@@ -77,11 +77,11 @@ final class BackupConnections implements AutoCloseable {
 
     /** Returns etcd on the hosts, unless a program or a SQLite database provides the snapshot. */
     private Optional<EtcdAccess> findDatastore() {
-                producer = program();
+        producer = program();
         if (producer.isPresent()) {
             return Optional.empty();
         }
-try {
+        try {
             Optional<EtcdAccess> access = hosts.flatMap(BackupHosts::etcd);
             producer = hosts.flatMap(BackupHosts::database);
             return access;
@@ -114,7 +114,11 @@ try {
                 .or(() -> producer.map(EtcdSnapshotRequest.FromProducer::new))
                 .map(source -> {
                     EtcdReadOptions options = cluster.api().etcdReadOptions();
-                    return new EtcdSnapshotRequest(source, options.encryption(), options.prefix(), program().filter(_ -> etcd.isPresent()));
+                    return new EtcdSnapshotRequest(
+                            source,
+                            options.encryption(),
+                            options.prefix(),
+                            program().filter(_ -> etcd.isPresent()));
                 });
     }
 

@@ -6,18 +6,28 @@ import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.export.Export;
+import dev.jangada.backup.export.NewFile;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.StoredEtcdData;
+import dev.jangada.operations.installation.Installation;
+import dev.jangada.operations.installation.SavedInstallation;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.workstation.SavedSettings;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds and reads the backups, reports and recorded changes in a repository.
@@ -82,6 +92,21 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
     /** The settings in a backup. */
     public SavedSettings settings(Backup backup) {
         return new SavedSettings(repository, backup);
+    }
+
+    /**
+     * Writes what installs new hosts for a backup to a new directory.
+     *
+     * @throws Problem if that exists, or the backup does not show how its cluster was installed
+     */
+    public Installation installation(Backup backup, Path directory, Locale locale) {
+        NewFile.require(directory);
+        Function<List<String>, String> command = words -> cluster.hints()
+                .command(Stream.concat(Stream.of("jangada"), words.stream()).toArray(String[]::new));
+        return Installation.write(
+                cluster,
+                new SavedInstallation(cluster, repository, backup),
+                new Installation.Request(directory, Map.of(), command, locale));
     }
 
     /** The etcd data of a backup or a moment. The caller closes it. */

@@ -18,7 +18,9 @@ import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.worker.WorkerStorage;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The nodes of a cluster, as {@code volumes.transport: jobs} reaches them. */
 public final class JobNodes {
@@ -59,21 +61,18 @@ public final class JobNodes {
     public NodeHosts open(VolumeApi api, Optional<Repository> repository, Duration deadline) {
         var options = new JobOptions(
                 settings.namespace(), image(cluster), settings.parallel(), settings.memoryMebibytes(), deadline);
-        return new NodeHosts(
-                api,
-                new NodeJobs(
-                        api,
-                        options,
-                        repository.flatMap(this::directAccess),
-                        cluster.stateFolder(),
-                        cluster.notices()::warn));
+        var fallbacks = new ArrayList<Problem>();
+        Optional<DirectAccess> direct = repository.flatMap(target -> directAccess(target, fallbacks::add));
+        var jobs = new NodeJobs(api, options, direct, cluster.stateFolder(), cluster.notices()::warn);
+        fallbacks.forEach(jobs::fallBack);
+        return new NodeHosts(api, jobs);
     }
 
     /**
      * The credentials of the repository itself are never handed out, because they can delete etcd backups. Whatever prevents direct access
      * only makes the data take the slower way.
      */
-    private Optional<DirectAccess> directAccess(Repository repository) {
+    private Optional<DirectAccess> directAccess(Repository repository, Consumer<Problem> fallback) {
         RepositoryOpener opener = cluster.repository();
         // The credentials for Jobs belong to the first repository, and must not be sent to the server of a copy.
         Optional<RepositoryLocation> location = Optional.of(opener.forFirst())
@@ -94,7 +93,7 @@ public final class JobNodes {
             if (Interruption.caused(problem)) {
                 throw problem;
             }
-            cluster.notices().warn(new Problem(problem, ExitCode.DONE, JobMessage.JOBS_WITHOUT_ACCESS, problem));
+            fallback.accept(new Problem(problem, ExitCode.DONE, JobMessage.JOBS_WITHOUT_ACCESS, problem));
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package dev.jangada.operations.recover;
 
-import dev.jangada.backup.format.Backup;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.model.Coverage;
@@ -11,7 +10,6 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.DumpCommands;
 import dev.jangada.operations.source.ChosenMoment;
-import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
@@ -19,7 +17,6 @@ import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.restore.BoundVolume;
-import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.time.Instant;
@@ -53,13 +50,7 @@ final class BackupPvcs implements AutoCloseable {
         this.backup = backup;
         this.objects = objects;
         this.volumes = SourceVolumes.of(backup).orElseThrow();
-        // A moment right after a backup is older than the volume data of that backup, which is better than none.
-        Backup base = backup.as(ClusterStateSource.class)
-                .flatMap(ClusterStateSource::origin)
-                .orElseThrow()
-                .backup();
-        this.stored = volumes.catalog().find(new AsOf.OfBackup(base));
-        stored.putAll(volumes.all());
+        this.stored = volumes.all();
         // Older data never takes the place of missing data unless the user chooses it.
         this.missing = volumes.missing();
         stored.keySet().removeAll(missing);

@@ -1,7 +1,7 @@
 package dev.jangada.operations.recover;
 
-import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackedUpServer;
+import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.facts.RancherInstallation;
@@ -55,11 +55,11 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
                     RecoveryMessage.STEP_TALOS_BOOTSTRAP,
                     List.of("talosctl -n NODE bootstrap --recover-from="
                             + line(directory.resolve(fileName()).toString()))));
-                } else if (found == Platform.K0S && hasArchive) {
+        } else if (found == Platform.K0S && hasArchive) {
             k0s(steps);
         } else if (found == Platform.K0S) {
             steps.add(step(RecoveryMessage.STEP_K0S_WITHOUT_ARCHIVE, List.of(), fileName()));
-} else {
+        } else {
             steps.add(step(RecoveryMessage.STEP_OTHER, List.of(), fileName()));
         }
         steps.add(step(RecoveryMessage.STEP_CLEAN_UP, List.of(line("rm", "-r", directory.toString()))));
@@ -81,7 +81,9 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
                         "(cd k0s && tar -czf ../restore.tar.gz *)",
                         "install -d /etc/k0s",
                         "k0s restore --config-out /etc/k0s/k0s.yaml restore.tar.gz")));
-        steps.add(step(RecoveryMessage.STEP_K0S_START, List.of("k0s install controller --config /etc/k0s/k0s.yaml", "k0s start")));
+        steps.add(step(
+                RecoveryMessage.STEP_K0S_START,
+                List.of("k0s install controller --config /etc/k0s/k0s.yaml", "k0s start")));
         if (isSqlite) {
             steps.add(step(RecoveryMessage.STEP_RESTART_AGENTS, List.of("systemctl restart k0sworker")));
         }
@@ -113,13 +115,13 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
         String stop = "systemctl stop " + server.service();
         String start = "systemctl start " + server.service();
         String db = server.serverDirectory() + "/db";
-                steps.add(step(RecoveryMessage.STEP_COPY, List.of(), host, ON_HOST));
+        steps.add(step(RecoveryMessage.STEP_COPY, List.of(), host, ON_HOST));
         steps.add(step(
                 server().isPresent() ? RecoveryMessage.STEP_NEW_HOST : RecoveryMessage.STEP_NEW_HOST_WITHOUT_FILES,
                 server().map(this::putBackOptions).orElse(List.of()),
                 name,
                 version()));
-boolean hasToken = server().filter(found -> found.token() == BackedUpServer.Token.OPENS)
+        boolean hasToken = server().filter(found -> found.token() == BackedUpServer.Token.OPENS)
                 .isPresent();
         steps.add(step(
                 hasToken ? RecoveryMessage.STEP_CHECK_TOKEN : RecoveryMessage.STEP_FIND_TOKEN,

@@ -44,13 +44,13 @@ public final class OwnRecovery implements AutoCloseable {
         this.repository = repository;
         this.data = data;
         var backups = new Backups(repository);
-                this.procedure = new OwnProcedure(
+        this.procedure = new OwnProcedure(
                 RecoveryScope.platform(backups, data.backup()),
                 backups.manifest(data.backup()),
                 BackupEtcdSnapshot.of(repository, data.backup()).archive().isPresent());
     }
 
-/** Whether {@link Recover} has refused a cluster because this is the way to recover it. */
+    /** Whether {@link Recover} has refused a cluster because this is the way to recover it. */
     public static boolean isNeeded(Problem problem) {
         return problem.message() == RecoveryMessage.OWN_PROCEDURE;
     }

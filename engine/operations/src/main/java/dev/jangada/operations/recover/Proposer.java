@@ -130,7 +130,8 @@ final class Proposer {
         listener.surveyed(MemberSummary.of(survey));
         RecoveryPlan plan =
                 RecoveryPlanner.plan(survey.with(space).with(hosts, pki), choices, id, NewCluster.newToken());
-        return sources.withVolumes(plan, hosts, request.restoresVolumes());
+        RecoveryPlan compared = sources.snapshots().withComparison(plan, hosts);
+        return sources.withVolumes(compared, hosts, request.restoresVolumes());
     }
 
     /** The facts that a diagnosis has read, unless they are too old. */

@@ -14,6 +14,7 @@ import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.operations.procedure.Procedures;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.status.Diagnose;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -102,6 +103,11 @@ public final class Recover implements AutoCloseable {
     /** Whether the hosts come from a Kubespray inventory. */
     public boolean hasInventory() {
         return connected.inventory().isPresent();
+    }
+
+    /** Whether the settings were restored from a backup, so that backups stay off until the next setup. */
+    public boolean awaitsSetup() {
+        return AwaitedCluster.isAwaited(cluster);
     }
 
     /** Like {@link #propose}, with a plan that is only shown. */

@@ -1,7 +1,5 @@
 package dev.jangada.operations.recover;
 
-import java.util.Comparator;
-import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
@@ -11,6 +9,7 @@ import dev.jangada.hosts.facts.RancherInstallation;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.HostConnections;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.hosts.HostsOfPlatform;
@@ -18,6 +17,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ final class RecoveryScope {
         if (hosts.isPresent() && !hosts.get().with(HostRole.ETCD).isEmpty()) {
             return hosts.get();
         }
-                requireNoOwnRecovery(cluster);
+        requireNoOwnRecovery(cluster);
         // There may be no backup yet.
         HostsOfPlatform.platform(cluster).ifPresent(RecoveryScope::refuse);
         throw new Problem(ExitCode.USAGE, hosts.isEmpty() ? RecoveryMessage.NO_HOSTS : RecoveryMessage.NO_ETCD_HOSTS);
@@ -68,18 +68,24 @@ final class RecoveryScope {
 
     /** What ran the cluster of a backup, unless that was kubeadm. */
     static Optional<Platform> platform(Backups backups, Backup backup) {
-        return backups.manifest(backup).hostFiles().bestServer().map(server -> server.installation().platform()).or(() -> {
-            try (ObjectSource objects = backups.open(backup)) {
-                return Platform.of(objects);
-            }
-        });
+        return backups.manifest(backup)
+                .hostFiles()
+                .bestServer()
+                .map(server -> server.installation().platform())
+                .or(() -> {
+                    try (ObjectSource objects = backups.open(backup)) {
+                        return Platform.of(objects);
+                    }
+                });
     }
 
     private static void refuse(Platform platform) {
-        throw platform.isManaged() ? new Problem(ExitCode.USAGE, RecoveryMessage.MANAGED, platform.title()) : ownProcedure();
+        throw platform.isManaged()
+                ? new Problem(ExitCode.USAGE, RecoveryMessage.MANAGED, platform.title())
+                : ownProcedure();
     }
 
-/** @throws Problem if a host has k3s or RKE2 */
+    /** @throws Problem if a host has k3s or RKE2 */
     static void requireNoRancher(HostConnections hosts) {
         Collection<ConnectedHost> reachable = hosts.reachable().values();
         Workers.forEach(List.copyOf(reachable), Math.max(1, reachable.size()), host -> {
@@ -97,7 +103,7 @@ final class RecoveryScope {
         }
     }
 
-        /** @throws Problem if a backup is of another distribution, whose hosts may be new and empty */
+    /** @throws Problem if a backup is of another distribution, whose hosts may be new and empty */
     static void requireKubeadm(Backups backups, Backup backup) {
         if (backups.manifest(backup).etcd().filter(EtcdSnapshotInfo::isSqlite).isPresent()
                 || platform(backups, backup).filter(found -> !found.isManaged()).isPresent()) {
@@ -105,7 +111,7 @@ final class RecoveryScope {
         }
     }
 
-private static Problem ownProcedure() {
+    private static Problem ownProcedure() {
         return new Problem(ExitCode.REFUSED, RecoveryMessage.OWN_PROCEDURE);
     }
 }

@@ -11,17 +11,24 @@ import dev.jangada.etcd.storage.OpenOptions;
 import dev.jangada.etcd.storage.SupportedVersions;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.hosts.pki.ClusterPki;
+import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.hosts.restore.SavedFiles;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.StoredEtcdData;
+import dev.jangada.operations.installation.SavedInstallation;
 import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.installation.InstallationComparison;
+import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.source.ChosenSource;
+import dev.jangada.recovery.step.StepType;
 import dev.jangada.repository.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -167,6 +175,45 @@ public record SnapshotSources(Cluster cluster) {
             BackedUpFiles.hosts(opened, backup)
                     .forEach(host -> hosts.put(host, BackedUpFiles.of(opened, backup, host)));
             return ClusterPki.read(hosts, backups.manifest(backup).clusterUid(), Instant.now());
+        }
+    }
+
+    /** Compares the control plane on the hosts with that of a backup, and adds the result to a plan that restores it. */
+    RecoveryPlan withComparison(RecoveryPlan plan, HostConnections hosts) {
+        boolean areNew = plan.has(StepType.RESTORE_CERTIFICATES);
+        if (!plan.has(StepType.CHECK_CLUSTER)
+                || !(plan.source().map(SourceName::parse).orElse(null) instanceof SourceName.StoredBackup name)) {
+            return plan;
+        }
+        try (Repository opened = cluster.repository().open()) {
+            Backup backup = cluster.backups().findToRead(new Backups(opened), name.id());
+            InstallationComparison found = InstallationComparison.of(
+                    new SavedInstallation(cluster, opened, backup).controlPlane(), hosts, areNew);
+            var obstacles = new ArrayList<>(found.obstacles());
+            if (!obstacles.isEmpty() && areNew) {
+                obstacles.add(
+                        cluster.hosts().require().inventory().isPresent()
+                                ? LocalizedMessage.of(
+                                        RecoveryMessage.REINSTALL_WITH_KUBESPRAY,
+                                        cluster.hints().command("jangada", "cluster", "reset"),
+                                        cluster.hints().command("jangada", "cluster", "install"))
+                                : LocalizedMessage.of(
+                                        RecoveryMessage.REINSTALL,
+                                        AwaitedCluster.isAwaited(cluster)
+                                                ? cluster.hints().command("jangada", "setup")
+                                                : cluster.hints()
+                                                        .command(
+                                                                "jangada",
+                                                                "backup",
+                                                                "export",
+                                                                backup.id().brief(),
+                                                                "--installation",
+                                                                "installation")));
+            }
+            return plan.with(
+                    found.hasMoved() ? StepType.withNewAddresses(plan.steps()) : plan.steps(),
+                    obstacles,
+                    found.warnings());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
@@ -17,15 +18,18 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.volumes.restore.DatabasePaths;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /**
  * Restores files from the backup of one volume: into an existing PVC, or to this machine.
@@ -57,11 +61,20 @@ public record RestoreVolume(
         try (var opened = new OpenSources();
                 Repository repository = cluster.repository().open()) {
             SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
-            VolumeBackup backup = backup(volumes);
+            var warnings = new ArrayList<Problem>();
+            VolumeBackup backup = backup(volumes, warnings::add);
+            // The plan has these as notes.
+            volumes.warnings(List.of(backup)).forEach(note -> warnings.removeIf(warning -> warning.is(note.message())));
+            warnings.forEach(cluster.notices()::warn);
+            List<String> selected =
+                    DatabasePaths.withJournals(volumes.store().content(backup).files(), paths);
             String source = volumes.sourceOf(backup).toString();
             LiveSource live = opened.add(cluster.sources().openLive(to));
             var data = new PlannedData(
-                    PlannedData.Use.OVERWRITE, Optional.of(selectedData(volumes, backup)), paths, savesCurrent);
+                    PlannedData.Use.OVERWRITE,
+                    Optional.of(selectedData(volumes, backup, selected)),
+                    selected,
+                    savesCurrent);
             var planner = new OverwritePlanner(live, cluster.restores().key());
             var backups = new SourceData(cluster, volumes, live, live, Optional.empty());
             return opened.handOver(PlannedRestore.ofItself(
@@ -74,7 +87,7 @@ public record RestoreVolume(
     }
 
     /** The volume backup, with the size of the selected paths. */
-    private StoredData selectedData(SourceVolumes volumes, VolumeBackup backup) {
+    private static StoredData selectedData(SourceVolumes volumes, VolumeBackup backup, List<String> paths) {
         StoredData all = NodeVolumes.describe(backup.id(), backup.summary());
         if (paths.isEmpty()) {
             return all;
@@ -82,7 +95,8 @@ public record RestoreVolume(
         StoredTree files = volumes.store().content(backup).files();
         var bytes = new LongAdder();
         paths.stream()
-                .filter(path -> paths.stream().noneMatch(parent -> path.startsWith(parent + "/")))
+                .filter(path -> files.find(path).isPresent()
+                        && paths.stream().noneMatch(parent -> path.startsWith(parent + "/")))
                 .forEach(path -> files.walk(path, (_, node) -> bytes.add(node.size())));
         return new StoredData(all.id(), all.time(), bytes.sum(), all.consistency(), all.withHooks());
     }
@@ -91,8 +105,8 @@ public record RestoreVolume(
         return new ObjectKey(RestoredKinds.PVC, name.namespace(), name.name());
     }
 
-    private VolumeBackup backup(SourceVolumes volumes) {
-        VolumeBackup backup = volumes.require(volumes.name(volume, namespace), from, cluster.notices()::warn);
+    private VolumeBackup backup(SourceVolumes volumes, Consumer<Problem> warn) {
+        VolumeBackup backup = volumes.require(volumes.name(volume, namespace), warn);
         if (!backup.hasFiles()) {
             throw new Problem(
                     ExitCode.USAGE,
@@ -104,6 +118,14 @@ public record RestoreVolume(
         for (String path : paths) {
             var _ = volumes.requirePath(backup, path, list);
         }
+        backup.summary()
+                .database()
+                .filter(product -> !paths.isEmpty() && !product.equals(DatabaseKind.SQLITE.title()))
+                .ifPresent(product -> warn.accept(new Problem(
+                        ExitCode.DONE,
+                        VolumeRestoreMessage.PART_OF_DATABASE,
+                        backup.name().toString(),
+                        product)));
         return backup;
     }
 
@@ -123,13 +145,16 @@ public record RestoreVolume(
         var _ = SourceVolumes.requireBackup(from);
         try (Repository repository = cluster.repository().open()) {
             SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
-            VolumeBackup backup = backup(volumes);
+            VolumeBackup backup = backup(volumes, cluster.notices()::warn);
             VolumeContent content = volumes.store().content(backup);
             Optional<RepositoryLock> lock = content.repository().lockForReading();
             try {
                 RestoredTree restored = new TreeRestore(
                                 content.data().orElseThrow(),
-                                paths,
+                                DatabasePaths.withJournals(content.files(), paths).stream()
+                                        .filter(path ->
+                                                content.files().find(path).isPresent())
+                                        .toList(),
                                 RestoreStorage.transfer(cluster).withProgress(progress::report))
                         .toLocal(directory);
                 NodeVolumes.warnings(restored, directory.toString()).forEach(cluster.notices()::warn);

@@ -26,10 +26,13 @@ import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The volume backups of a restore's source, and what its plan says about them. */
 final class SourceData implements VolumeBackups {
@@ -136,12 +139,20 @@ final class SourceData implements VolumeBackups {
                                                     .orElse(""))))));
             if (entry.data().orElseThrow().paths().isEmpty()) {
                 notes.addAll(hooks(options.isPresent() ? entry.source() : entry.target()));
+                if (options.isEmpty()) {
+                    notes.addAll(dumpsOf(entry));
+                }
             }
         });
         options.ifPresent(chosen -> volumes.dumps().stream()
                 .filter(backup -> !missing.contains(backup.name())
                         && DumpCommands.hasWorkload(objects, chosen.selection(), backup.name()))
-                .forEach(backup -> notes.addAll(dumpCommands(backup, chosen))));
+                .forEach(backup -> notes.addAll(dumpCommands(
+                        backup,
+                        sourceName(),
+                        chosen.namespaceMapping()
+                                .getOrDefault(
+                                        backup.name().namespace(), backup.name().namespace())))));
         return List.copyOf(notes);
     }
 
@@ -178,14 +189,27 @@ final class SourceData implements VolumeBackups {
         return notes;
     }
 
-    private List<Reason> dumpCommands(VolumeBackup backup, RestoreOptions chosen) {
-        String namespace = backup.name().namespace();
+    /** The dumps of the workloads and Pods that use a PVC that is overwritten. */
+    private List<Reason> dumpsOf(PlanEntry entry) {
+        VolumeUsers users = VolumeUsers.of(objects, entry.target());
+        Set<VolumeName> names = Stream.concat(users.workloads().stream(), users.pods().stream())
+                .map(user -> new VolumeName(
+                        entry.source().namespace(),
+                        user.name() + "." + user.kind().toLowerCase(Locale.ROOT)))
+                .collect(Collectors.toSet());
+        return volumes.dumps().stream()
+                .filter(dump -> names.contains(dump.name()) && !missing.contains(dump.name()))
+                .flatMap(dump -> dumpCommands(dump, volumes.sourceOf(dump).toString(), entry.namespace()).stream())
+                .toList();
+    }
+
+    private List<Reason> dumpCommands(VolumeBackup backup, String source, String namespace) {
         return new DumpCommands(
                         cluster.hints(),
                         volumes.store(),
-                        sourceName(),
+                        source,
                         target.provenance().context())
-                .of(backup, chosen.namespaceMapping().getOrDefault(namespace, namespace)).stream()
+                .of(backup, namespace).stream()
                         .map(command -> Reason.of(
                                 command.loads() ? RestoreMessage.DATA_DUMP : RestoreMessage.DATA_DUMP_WITHOUT_CLIENT,
                                 backup.name().toString(),

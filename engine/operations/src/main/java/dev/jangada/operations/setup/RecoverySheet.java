@@ -118,20 +118,29 @@ record RecoverySheet(
     private void steps(StringBuilder page, List<Place> places) {
         List<Host> hosts = hosts();
         prose(page, "", SetupMessage.SHEET_STEPS);
-        String program = installer.orElse("?");
+        String version = server.kubernetesVersion().orElse("?");
+        String address = server.server().orElse("?");
+        boolean isKubespray = installer.equals(Optional.of("Kubespray"));
         String release = cluster.settings()
                 .kubespray()
                 .release()
+                .filter(_ -> isKubespray)
                 .map(known -> " " + known)
                 .orElse("");
-        prose(
-                page,
-                "1. ",
-                SetupMessage.SHEET_STEP_INSTALL,
-                server.kubernetesVersion().orElse("?"),
-                installer.isPresent() ? 1 : 0,
-                program + (program.equals("Kubespray") ? release : ""),
-                server.server().orElse("?"));
+        // Only host files show how a cluster was installed.
+        boolean isInstalledFromBackup = installer.isPresent() && !hosts.isEmpty();
+        if (isInstalledFromBackup) {
+            prose(page, "1. ", SetupMessage.SHEET_STEP_PREPARE, version, isKubespray ? 1 : 0, release, address);
+        } else {
+            prose(
+                    page,
+                    "1. ",
+                    SetupMessage.SHEET_STEP_INSTALL,
+                    version,
+                    installer.isPresent() ? 1 : 0,
+                    installer.orElse("?") + release,
+                    address);
+        }
         hosts.stream()
                 .sorted(Comparator.comparing(host -> host.roles().equals(Set.of(HostRole.WORKER))))
                 .limit(MAX_HOSTS)
@@ -145,11 +154,11 @@ record RecoverySheet(
         if (hosts.size() > MAX_HOSTS) {
             prose(page, "     ", SetupMessage.SHEET_MORE_HOSTS, hosts.size() - MAX_HOSTS);
         }
-        if (cluster.settings().cluster().inventory().isPresent()) {
-            prose(page, "   ", SetupMessage.SHEET_STEP_KUBESPRAY);
-        }
         prose(page, "2. ", SetupMessage.SHEET_STEP_SETUP, places.size());
         places.forEach(place -> command(page, "jangada setup " + place.options()));
+        if (!hosts.isEmpty()) {
+            prose(page, "   ", SetupMessage.SHEET_STEP_ADDRESSES);
+        }
         List<Place> buckets =
                 places.stream().filter(place -> place.url().startsWith("s3:")).toList();
         if (!buckets.isEmpty()) {
@@ -162,9 +171,13 @@ record RecoverySheet(
             prose(page, "3. ", SetupMessage.SHEET_STEP_RESTORE);
             return;
         }
-        prose(page, "3. ", SetupMessage.SHEET_STEP_RECOVER);
+        int step = 3;
+        if (isInstalledFromBackup) {
+            prose(page, step++ + ". ", SetupMessage.SHEET_STEP_INSTALLER);
+        }
+        prose(page, step++ + ". ", SetupMessage.SHEET_STEP_RECOVER);
         command(page, "jangada recover run --from backup:latest");
-        prose(page, "4. ", SetupMessage.SHEET_STEP_PROTECT);
+        prose(page, step + ". ", SetupMessage.SHEET_STEP_PROTECT);
         command(page, "jangada setup");
     }
 

@@ -1,11 +1,15 @@
 package dev.jangada.operations.setup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.files.AtomicFile;
-import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.UnfinishedDirectory;
+import dev.jangada.hosts.AddressText;
+import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.hosts.procedure.ProcedurePlan;
+import dev.jangada.hosts.procedure.ProcedureProgress;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
@@ -15,25 +19,32 @@ import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.access.HostOverrides;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.fleet.UserFleet;
+import dev.jangada.operations.installation.Installation;
+import dev.jangada.operations.installation.SavedInstallation;
 import dev.jangada.operations.procedure.ProcedureFinder;
+import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.Settings;
-import dev.jangada.settings.SettingsEditor;
 import dev.jangada.settings.SettingsFile;
 import dev.jangada.settings.table.PathResolver;
 import dev.jangada.settings.table.Setting;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,19 +56,23 @@ public final class RestoredCluster {
     /** How long an API server is tried. It is often down, and the user is waiting to recover it. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+    private static final int MAX_TRIED_HOSTS = 3;
+
     /** What answers at the cluster's address. */
     public enum State {
         /** Nothing, or another cluster. */
         AWAY,
         /** The cluster, but its recovery has not ended. */
         RECOVERING,
+        /** Nothing, although a recovery from this machine has succeeded. */
+        RECOVERED,
         BACK
     }
 
     private final Cluster shell;
     private final SetupRequest request;
     private final FleetMember member;
-    private final AwaitedCluster awaited;
+    private AwaitedCluster awaited;
 
     private RestoredCluster(Cluster shell, SetupRequest request, FleetMember member, AwaitedCluster awaited) {
         this.shell = shell;
@@ -100,7 +115,7 @@ public final class RestoredCluster {
     }
 
     /** The options with which other commands find the cluster. */
-    public List<String> selection() {
+    private List<String> selection() {
         var fleet = new UserFleet(shell.user().folders());
         try {
             var _ = fleet.requireCurrent(fleet.member(Optional.empty()));
@@ -131,99 +146,164 @@ public final class RestoredCluster {
      * @throws Problem if the settings or the inventory cannot be read or written
      */
     public void storeLogin() {
-        if (request.sshUser().isEmpty() && request.sshKey().isEmpty()) {
-            return;
-        }
-        Cluster cluster = cluster();
-        Path file = member.settingsFile();
-        Optional<Path> inventory = cluster.settings().cluster().inventory();
-        try {
-            if (inventory.isEmpty()) {
-                var editor = new SettingsEditor(SettingsFile.text(file));
-                for (JsonNode item : editor.content().path(Setting.HOSTS.key())) {
-                    var host = (ObjectNode) item;
-                    request.sshUser().ifPresent(user -> host.put(Setting.HOSTS_USER.word(), user));
-                    request.sshKey().ifPresent(key -> host.put(Setting.HOSTS_KEY_FILE.word(), key.toString()));
-                }
-                AtomicFile.rewrite(file, editor.text().getBytes(StandardCharsets.UTF_8));
-            } else if (inventory.get().normalize().startsWith(file.resolveSibling(FittedSettings.FILES))) {
-                Path variables = Files.isDirectory(inventory.get())
-                        ? inventory.get().resolve("host_vars")
-                        : inventory.get().resolveSibling("host_vars");
-                for (Host host : cluster.hosts().require().hosts()) {
-                    storeLogin(variables.resolve(host.name()));
-                }
-            }
-        } catch (IOException e) {
-            throw SetupPlan.cannotWrite(file, e);
-        }
-    }
-
-    /** Ansible reads the files of a host's directory in the order of their names, and then no file beside it. */
-    private void storeLogin(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Optional<Path> single = Stream.of("", ".yml", ".yaml", ".json")
-                    .map(suffix -> Path.of(directory + suffix))
-                    .filter(Files::exists)
-                    .findFirst();
-            Path draft = PrivateFiles.createDirectories(Path.of(directory + ".new"));
-            if (single.isPresent()) {
-                Files.move(single.get(), draft.resolve("main.yml"));
-            }
-            Files.move(draft, directory);
-        }
-        Map<String, Optional<String>> values = Map.of(
-                "user", request.sshUser(), "private_key_file", request.sshKey().map(Path::toString));
-        for (Map.Entry<String, Optional<String>> value : values.entrySet()) {
-            if (value.getValue().isPresent()) {
-                String name = value.getKey();
-                TextNode quoted = TextNode.valueOf(value.getValue().get());
-                AtomicFile.replace(
-                        directory.resolve("zz-jangada-" + name + ".yml"),
-                        "ansible_%s: %s\nansible_ssh_%s: %s\n"
-                                .formatted(name, quoted, name, quoted)
-                                .getBytes(StandardCharsets.UTF_8));
-            }
+        if (request.sshUser().isPresent() || request.sshKey().isPresent()) {
+            new RestoredHosts(cluster(), file()).storeLogin(request.sshUser(), request.sshKey());
         }
     }
 
     /**
-     * Looks for the cluster with the restored kubeconfig, and then with the user's own. If only that reaches it, it replaces the restored
-     * one, whose certificate may have expired or whose address may be gone.
+     * Stores new addresses in the settings, the inventory and the kubeconfig.
+     *
+     * @param given by the name or the former address of a host, or by the former address of a load balancer
+     * @throws Problem if one of them is no address, or belongs to nothing
+     */
+    public void storeAddresses(Map<String, String> given) {
+        if (given.isEmpty()) {
+            return;
+        }
+        Optional<PortableKubeconfig> restored = restoredKubeconfig();
+        Optional<String> server = restored.map(found -> AddressText.host(found.server()));
+        // A second correction names the address of the backup again.
+        var current = new LinkedHashMap<String, String>();
+        given.forEach((key, address) -> current.put(awaited.addresses().getOrDefault(key, key), address));
+        Map<String, String> changes = new RestoredHosts(cluster(), file()).storeAddresses(current, server);
+        awaited = awaited.withAddresses(changes);
+        try {
+            AtomicFile.replace(AwaitedCluster.fileBeside(file()), awaited.bytes());
+            if (server.filter(changes::containsKey).isPresent()) {
+                AtomicFile.replace(
+                        kubeconfig(),
+                        restored.orElseThrow()
+                                .at(Objects.requireNonNull(changes.get(server.get())))
+                                .bytes());
+            }
+        } catch (IOException e) {
+            throw SetupPlan.cannotWrite(file(), e);
+        }
+    }
+
+    private Optional<PortableKubeconfig> restoredKubeconfig() {
+        try {
+            return PortableKubeconfig.parse(Files.readAllBytes(kubeconfig()));
+        } catch (IOException | Problem none) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Writes what installs new hosts, unless the inventory does that.
+     *
+     * @throws Problem if the backup does not show how its cluster was installed
+     */
+    public Installation installation(Locale locale) {
+        Cluster cluster = cluster();
+        if (cluster.settings().cluster().inventory().isPresent()) {
+            return Installation.withInventory(this::command);
+        }
+        try (Repository repository = cluster.repository().open()) {
+            var source = (SourceName.StoredBackup) SourceName.parse(awaited.source());
+            Backup backup = cluster.backups().findToRead(new Backups(repository), source.id());
+            return Installation.write(
+                    cluster,
+                    new SavedInstallation(cluster, repository, backup),
+                    new Installation.Request(
+                            file().resolveSibling("installation"), awaited.addresses(), this::command, locale));
+        }
+    }
+
+    /** The command line of Jangada that runs some words for this cluster. */
+    public String command(List<String> words) {
+        return CommandLine.of(Stream.of(List.of("jangada"), words, selection())
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    /**
+     * Looks for the cluster with the restored kubeconfig, whose certificate may have expired or whose address may be gone. Another way that
+     * reaches it replaces that file: the same credentials at a control plane node, what a recovery has written, or the user's own kubeconfig.
      *
      * @param mayWrite whether it may be replaced
      */
     public State look(boolean mayWrite) {
-        boolean isReached = !request.isNewCluster() && reaches(kubeconfig(), Optional.empty());
-        if (!isReached) {
-            Map<Setting, String> current = new DetectedSettings(
-                            Path.of("/"), shell.user().folders().home())
-                    .detectKubeconfig(
-                            request.kubeconfig()
-                                    .map(Path::toString)
-                                    .or(() -> shell.user().variable("KUBECONFIG")),
-                            request.context());
-            Optional<String> context = Optional.ofNullable(current.get(Setting.CLUSTER_CONTEXT));
-            Optional<Path> file = Optional.ofNullable(current.get(Setting.CLUSTER_KUBECONFIG))
-                    .map(new PathResolver(Path.of(""), shell.user().folders().home())::resolve)
-                    // Without a UID, any cluster would pass for it.
-                    .filter(_ -> awaited.uid().isPresent() || request.isNewCluster())
-                    .filter(found -> reaches(found, context));
-            if (file.isEmpty()) {
-                if (request.isNewCluster()) {
-                    throw new Problem(ExitCode.USAGE, SetupMessage.NO_NEW_CLUSTER);
-                }
-                return State.AWAY;
+        Optional<ProcedureProgress<ProcedurePlan>> last = new ProcedureFinder(cluster()).newestLocal();
+        if (request.isNewCluster() || !reaches(kubeconfig(), Optional.empty())) {
+            Optional<PortableKubeconfig> other =
+                    ofUser().or(() -> request.isNewCluster() ? Optional.empty() : ofHosts(last));
+            if (other.isEmpty() && request.isNewCluster()) {
+                throw new Problem(ExitCode.USAGE, SetupMessage.NO_NEW_CLUSTER);
+            }
+            if (other.isEmpty()) {
+                return last.filter(this::isSinceRestore)
+                        .map(procedure -> switch (procedure.phase().state()) {
+                            case UNFINISHED -> State.RECOVERING;
+                            case DONE -> procedure.plan() instanceof RecoveryPlan ? State.RECOVERED : State.AWAY;
+                            case ABORTED -> State.AWAY;
+                        })
+                        .orElse(State.AWAY);
             }
             if (mayWrite) {
-                adopt(file, context);
+                adopt(other.get());
             }
         }
-        boolean isRecovering = new ProcedureFinder(cluster())
-                .newestLocal()
-                .filter(procedure -> procedure.phase().isUnfinished())
-                .isPresent();
-        return isRecovering ? State.RECOVERING : State.BACK;
+        return last.filter(procedure -> procedure.phase().isUnfinished()).isPresent() ? State.RECOVERING : State.BACK;
+    }
+
+    private boolean isSinceRestore(ProcedureProgress<ProcedurePlan> procedure) {
+        Instant restored = AwaitedCluster.restoredAt(cluster()).orElse(Instant.EPOCH);
+        return procedure.lastActivity().filter(restored::isBefore).isPresent();
+    }
+
+    private Optional<PortableKubeconfig> ofUser() {
+        Map<Setting, String> current = new DetectedSettings(
+                        Path.of("/"), shell.user().folders().home())
+                .detectKubeconfig(
+                        request.kubeconfig()
+                                .map(Path::toString)
+                                .or(() -> shell.user().variable("KUBECONFIG")),
+                        request.context());
+        Optional<String> context = Optional.ofNullable(current.get(Setting.CLUSTER_CONTEXT));
+        return Optional.ofNullable(current.get(Setting.CLUSTER_KUBECONFIG))
+                .map(new PathResolver(Path.of(""), shell.user().folders().home())::resolve)
+                // Without a UID, any cluster would pass for it.
+                .filter(_ -> awaited.uid().isPresent() || request.isNewCluster())
+                .filter(found -> reaches(found, context))
+                .map(found -> read(found, context));
+    }
+
+    private Optional<PortableKubeconfig> ofHosts(Optional<ProcedureProgress<ProcedurePlan>> last) {
+        Cluster cluster = cluster();
+        Stream<PortableKubeconfig> atHosts = restoredKubeconfig().stream()
+                .flatMap(restored -> controlPlaneAddresses(cluster).stream()
+                        .filter(address -> !address.equals(AddressText.host(restored.server())))
+                        .map(restored::at));
+        Optional<Path> written = last.map(procedure ->
+                cluster.recoveriesFolder().resolve(procedure.plan().id()).resolve("admin.conf"));
+        return atHosts.filter(this::reaches)
+                .findFirst()
+                .or(() -> written.filter(file -> Files.exists(file) && reaches(file, Optional.empty()))
+                        .map(file -> read(file, Optional.empty())));
+    }
+
+    private List<String> controlPlaneAddresses(Cluster cluster) {
+        try {
+            return cluster.hosts().find().stream()
+                    .flatMap(hosts -> hosts.with(HostRole.CONTROL_PLANE).stream())
+                    .map(Host::address)
+                    .limit(MAX_TRIED_HOSTS)
+                    .toList();
+        } catch (Problem reportedByTheTestOfTheHosts) {
+            return List.of();
+        }
+    }
+
+    private boolean reaches(PortableKubeconfig candidate) {
+        try (var temporary = UnfinishedDirectory.in(file().resolveSibling(""))) {
+            Path copy = temporary.path().resolve(FittedSettings.KUBECONFIG);
+            AtomicFile.create(copy, candidate.bytes());
+            return reaches(copy, Optional.empty());
+        } catch (IOException e) {
+            throw SetupPlan.cannotWrite(file(), e);
+        }
     }
 
     private boolean reaches(Path kubeconfig, Optional<String> context) {
@@ -236,11 +316,18 @@ public final class RestoredCluster {
         }
     }
 
-    private void adopt(Optional<Path> file, Optional<String> context) {
+    private PortableKubeconfig read(Path file, Optional<String> context) {
         try {
-            PortableKubeconfig found =
-                    PortableKubeconfig.read(file, context, shell.user().environment());
-            String name = cluster().settings().cluster().context().orElse(found.name());
+            return PortableKubeconfig.read(
+                    Optional.of(file), context, shell.user().environment());
+        } catch (IOException e) {
+            throw SetupPlan.cannotWrite(kubeconfig(), e);
+        }
+    }
+
+    private void adopt(PortableKubeconfig found) {
+        String name = cluster().settings().cluster().context().orElse(found.name());
+        try {
             AtomicFile.replace(kubeconfig(), new PortableKubeconfig(name, found.fields()).bytes());
         } catch (IOException e) {
             throw SetupPlan.cannotWrite(kubeconfig(), e);
@@ -253,17 +340,25 @@ public final class RestoredCluster {
         return !settings.hosts().isEmpty() || settings.cluster().inventory().isPresent();
     }
 
-    /** Tests SSH and sudo on the hosts, has their keys confirmed, and returns why some cannot be used. */
-    public List<Problem> testHosts(SetupDialog dialog) {
+    /**
+     * A host that cannot be used.
+     *
+     * @param host empty if the inventory cannot be read
+     */
+    public record Unusable(Optional<Host> host, Problem why) {}
+
+    /** Tests SSH and sudo on the hosts, has their keys confirmed, and returns those that cannot be used. */
+    public List<Unusable> testHosts(SetupDialog dialog) {
         Cluster cluster = cluster();
         dialog.onProgress(LocalizedMessage.of(SetupMessage.TESTING_SSH));
         try {
             return new HostProbe(cluster.user(), request.hostKeys(), dialog, Optional.empty())
                     .run(cluster.hosts().require()).stream()
-                            .flatMap(result -> result.failure().stream())
+                            .flatMap(result ->
+                                    result.failure().stream().map(why -> new Unusable(Optional.of(result.host()), why)))
                             .toList();
         } catch (Problem unreadableInventory) {
-            return List.of(unreadableInventory);
+            return List.of(new Unusable(Optional.empty(), unreadableInventory));
         }
     }
 
@@ -277,12 +372,12 @@ public final class RestoredCluster {
                         SetupMessage.FORMER_REPOSITORY,
                         settings.repository().url().orElse(""),
                         former,
-                        command("--copy", "URL"))));
+                        command(List.of("setup", "--copy", "URL")))));
         awaited.copies().stream()
                 .filter(url ->
                         settings.copies().stream().noneMatch(copy -> copy.url().equals(url)))
-                .forEach(url ->
-                        advice.add(LocalizedMessage.of(SetupMessage.COPY_OFF, url, member.settingsFile(), command())));
+                .forEach(url -> advice.add(LocalizedMessage.of(
+                        SetupMessage.COPY_OFF, url, member.settingsFile(), command(List.of("setup")))));
         Set<String> present =
                 SettingsFile.read(member.settingsFile(), shell.user().folders().home()).given().keySet().stream()
                         .flatMap(setting -> Stream.of(setting.key(), setting.section()))
@@ -293,12 +388,5 @@ public final class RestoredCluster {
             advice.add(LocalizedMessage.of(SetupMessage.KEYS_STILL_OFF, String.join(", ", off), member.settingsFile()));
         }
         return advice;
-    }
-
-    private String command(String... options) {
-        return shell.hints()
-                .command(Stream.of(List.of("jangada", "setup"), List.of(options), selection())
-                        .flatMap(List::stream)
-                        .toArray(String[]::new));
     }
 }

@@ -337,7 +337,8 @@ public final class SettingsRestore implements AutoCloseable {
                 latest.withEtcd(),
                 fitted.formerRepository(),
                 fitted.copies(),
-                fitted.off());
+                fitted.off(),
+                Map.of());
         Path folder = Objects.requireNonNull(file().getParent());
         try {
             Path fleet = PrivateFiles.createDirectories(Objects.requireNonNull(folder.getParent()));
@@ -355,6 +356,9 @@ public final class SettingsRestore implements AutoCloseable {
                 }
                 var _ = SettingsSchema.write(draft);
                 AtomicFile.create(AwaitedCluster.fileBeside(settings), awaited.bytes());
+                AtomicFile.create(
+                        AwaitedCluster.timeBeside(settings),
+                        (shell.clock().instant() + "\n").getBytes(StandardCharsets.UTF_8));
                 AtomicFile.create(settings, text().getBytes(StandardCharsets.UTF_8));
                 Renaming.toFreeName(draft, folder);
             }

@@ -353,13 +353,8 @@ public final class SetupPlanner {
             return draft();
         };
         SetupVolumes volumes = new SetupVolumes.Planner(target.existing(), withSection, nodes, request.image(), dialog)
-                .plan(!hosts.usable().isEmpty(), request.protectsDatabases());
+                .plan(!hosts.usable().isEmpty());
         VolumeSettings planned = draft().settings().volumes();
-        if (request.protectsDatabases() && planned.maxPause().isEmpty()) {
-            Setting setting = planned.enabled() ? Setting.VOLUMES_PAUSE : Setting.VOLUMES;
-            throw new Problem(
-                    ExitCode.REFUSED, SetupMessage.OPTION_DIFFERS, "--protect-databases", setting.key(), target.file());
-        }
         if (request.image().isPresent()
                 && !planned.jobs().flatMap(VolumeJobSettings::image).equals(request.image())) {
             Setting setting = planned.jobs().isPresent() ? Setting.VOLUME_JOBS_IMAGE : Setting.VOLUMES;

@@ -19,7 +19,6 @@ import java.util.Optional;
  * @param image the container image for Jobs, which then move the volume data
  * @param isNewCluster confirms that the running cluster replaces the one in the backups
  * @param wantsNewSheet whether to write a recovery sheet although the last one still opens everything
- * @param protectsDatabases whether settings that already back up volumes also get pauses and database commands
  */
 public record SetupRequest(
         Optional<Path> file,
@@ -38,7 +37,6 @@ public record SetupRequest(
         Optional<String> image,
         boolean isNewCluster,
         boolean wantsNewSheet,
-        boolean protectsDatabases,
         Timer timer) {
 
     /** This request for a cluster whose settings have been restored with it. */
@@ -60,7 +58,6 @@ public record SetupRequest(
                 image,
                 isNewCluster,
                 wantsNewSheet,
-                protectsDatabases,
                 timer);
     }
 
@@ -83,7 +80,6 @@ public record SetupRequest(
                 image,
                 isNewCluster,
                 wantsNewSheet,
-                protectsDatabases,
                 timer);
     }
 

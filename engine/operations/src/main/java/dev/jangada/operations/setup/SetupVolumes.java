@@ -90,11 +90,11 @@ record SetupVolumes(
             Optional<String> image,
             SetupDialog dialog) {
 
-        /** @param protectsDatabases whether the user has asked for that; existing volume backups never get it otherwise */
-        SetupVolumes plan(boolean hasSsh, boolean protectsDatabases) {
+        SetupVolumes plan(boolean hasSsh) {
             // Only a plan with hooks shows whether a Pod asks for a dump.
             ObjectNode section = JsonNodeFactory.instance.objectNode().put("hooks", true);
-            if (protectsDatabases || !existing.volumes().enabled()) {
+            // Existing volume backups get these only from DatabaseSetup.
+            if (!existing.volumes().enabled()) {
                 section.put(Setting.VOLUMES_PAUSE.word(), true).put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
             }
             Cluster cluster = draft.apply(section);

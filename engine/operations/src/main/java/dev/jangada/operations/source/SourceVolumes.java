@@ -31,13 +31,16 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The volume data that belongs to a source. It can be read for as long as the repository is open.
@@ -45,9 +48,15 @@ import java.util.stream.IntStream;
  * @param cluster the name of the source's cluster; empty if the repository has no backups
  * @param catalog all volume backups of the source's cluster
  * @param asOf which of them belong to the source
+ * @param base for a moment, the backup before it. Its data is used for a volume that had none by then
  */
 public record SourceVolumes(
-        Repository repository, VolumeStore store, Optional<String> cluster, VolumeCatalog catalog, AsOf asOf) {
+        Repository repository,
+        VolumeStore store,
+        Optional<String> cluster,
+        VolumeCatalog catalog,
+        AsOf asOf,
+        Optional<Backup> base) {
 
     /** The data of an open source; empty for a cluster, a dump or an etcd file, which have none. */
     public static Optional<SourceVolumes> of(ObjectSource source) {
@@ -57,8 +66,16 @@ public record SourceVolumes(
                         origin.repository(),
                         Optional.of(origin.backup().cluster()),
                         ChosenMoment.of(source)
-                                .<AsOf>map(moment -> new AsOf.Time(moment.time()))
+                                .map(SourceVolumes::asOf)
                                 .orElseGet(() -> new AsOf.OfBackup(origin.backup()))));
+    }
+
+    /** Without recorded changes, the newest moment is a backup. */
+    private static AsOf asOf(ChosenMoment moment) {
+        return moment.backup()
+                .filter(backup -> moment.timeline().isEmpty() && !moment.time().isBefore(backup.time()))
+                .<AsOf>map(AsOf.OfBackup::new)
+                .orElseGet(() -> new AsOf.Time(moment.time()));
     }
 
     /**
@@ -83,7 +100,7 @@ public record SourceVolumes(
                             return of(
                                     repository,
                                     Optional.of(moment.base().backup().cluster()),
-                                    new AsOf.Time(moment.time()));
+                                    asOf(ChosenMoment.of(moment)));
                         }
                     })
                     .orElseGet(() -> {
@@ -116,21 +133,26 @@ public record SourceVolumes(
 
     private static SourceVolumes of(Repository repository, Optional<String> cluster, AsOf asOf) {
         var store = new VolumeStore(repository);
-        return new SourceVolumes(repository, store, cluster, store.catalog(cluster), asOf);
+        Optional<Backup> base = asOf instanceof AsOf.Time(Instant time)
+                ? new Backups(repository)
+                        .list(cluster).stream()
+                                .filter(backup -> !backup.time().isAfter(time))
+                                .max(Comparator.comparing(Backup::time))
+                : Optional.empty();
+        return new SourceVolumes(repository, store, cluster, store.catalog(cluster), asOf, base);
     }
 
     /** The data of one volume. */
     public Optional<VolumeBackup> find(VolumeName name) {
-        return catalog.find(name, asOf);
+        return catalog.find(name, asOf).or(() -> base.flatMap(backup -> catalog.find(name, new AsOf.OfBackup(backup))));
     }
 
     /**
-     * The data of one volume. If the user asked for {@code latest}, warns if a backup that it does not mean has newer data.
+     * The data of one volume, after its {@link #warnings}.
      *
-     * @param source the name that this data was found by
      * @throws Problem if the source has none; it names a later source that has some
      */
-    public VolumeBackup require(VolumeName name, SourceName source, Consumer<Problem> warn) {
+    public VolumeBackup require(VolumeName name, Consumer<Problem> warn) {
         if (missing().contains(name)) {
             throw missing(name);
         }
@@ -146,14 +168,6 @@ public record SourceVolumes(
                         name.toString(),
                         history.getFirst().summary().finished(),
                         sourceOf(newest).toString()));
-        if (source.equals(SourceName.StoredBackup.LATEST) && !found.equals(newest)) {
-            warn.accept(new Problem(
-                    ExitCode.DONE,
-                    SourceMessage.NEWER_VOLUME_DATA,
-                    name.toString(),
-                    newest.time().truncatedTo(ChronoUnit.SECONDS),
-                    sourceOf(newest).toString()));
-        }
         warnings(List.of(found)).forEach(warn);
         return found;
     }
@@ -180,7 +194,7 @@ public record SourceVolumes(
     public List<Problem> warnings(Collection<VolumeBackup> volumes) {
         OpenDamage known = OpenDamage.read(repository);
         var holds = new VolumeHolds(catalog.all(), List.of());
-        var warnings = new ArrayList<Problem>();
+        var warnings = new ArrayList<>(aboutTime(volumes));
         for (VolumeBackup volume : volumes) {
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
                 warnings.add(new Problem(
@@ -210,6 +224,51 @@ public record SourceVolumes(
                                     sourceOf(good).toString()))));
         }
         return warnings;
+    }
+
+    /** Says once for all volumes that their data is newer than the moment, or that the user may expect newer data. */
+    private List<Problem> aboutTime(Collection<VolumeBackup> volumes) {
+        List<VolumeBackup> late = volumes.stream()
+                .filter(volume -> !asOf.admits(volume) && base.isPresent())
+                .toList();
+        Map<VolumeName, VolumeBackup> used = all();
+        Map<VolumeName, VolumeBackup> expected =
+                catalog.find(base.<AsOf>map(AsOf.OfBackup::new).orElseGet(AsOf.Newest::new));
+        List<VolumeBackup> newer = volumes.stream()
+                .filter(volume -> volume.equals(used.get(volume.name())))
+                .flatMap(volume -> Stream.ofNullable(expected.get(volume.name()))
+                        .filter(other -> other.time().isAfter(volume.time())))
+                .toList();
+        var warnings = new ArrayList<Problem>();
+        if (!late.isEmpty()) {
+            warnings.add(aboutTime(SourceMessage.VOLUME_DATA_AFTER_MOMENT, late));
+        }
+        if (!newer.isEmpty() && (base.isPresent() || isLatest())) {
+            warnings.add(aboutTime(
+                    base.isPresent() ? SourceMessage.VOLUME_DATA_WAS_BEING_READ : SourceMessage.NEWER_VOLUME_DATA,
+                    newer));
+        }
+        return warnings;
+    }
+
+    private Problem aboutTime(SourceMessage message, List<VolumeBackup> volumes) {
+        VolumeBackup first = volumes.getFirst();
+        return new Problem(
+                ExitCode.DONE,
+                message,
+                first.name().toString(),
+                first.time().truncatedTo(ChronoUnit.SECONDS),
+                sourceOf(first).toString(),
+                volumes.size() - 1);
+    }
+
+    private boolean isLatest() {
+        try {
+            return asOf instanceof AsOf.OfBackup(Backup backup)
+                    && new Backups(repository).find(Backups.LATEST, cluster).equals(backup);
+        } catch (Problem noCompleteBackup) {
+            return false;
+        }
     }
 
     private LocalizedMessage lastConsistent(VolumeBackup live, OpenDamage known) {
@@ -351,7 +410,7 @@ public record SourceVolumes(
                 .filter(run -> switch (asOf) {
                     case AsOf.Newest _ -> true;
                     case AsOf.OfBackup(Backup backup) ->
-                        run.origin().belongsTo(backup) || run.time().isBefore(backup.time());
+                        run.origin().isNotAfter(backup) || run.time().isBefore(backup.time());
                     case AsOf.Time(Instant time) -> run.time().isBefore(time);
                 })
                 .findFirst()
@@ -369,6 +428,8 @@ public record SourceVolumes(
 
     /** The data of every volume, by name. It includes PVCs that had been deleted by then. */
     public SortedMap<VolumeName, VolumeBackup> all() {
-        return catalog.find(asOf);
+        SortedMap<VolumeName, VolumeBackup> found = catalog.find(asOf);
+        base.ifPresent(backup -> catalog.find(new AsOf.OfBackup(backup)).forEach(found::putIfAbsent));
+        return found;
     }
 }

@@ -19,6 +19,7 @@ import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.operations.volumestate.PendingHooks;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -130,7 +131,12 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
 
             @Override
             public Optional<ReportedRun> reportedRun(Repository repository) {
-                return ExpectedProtection.reportedRun(repository, name);
+                return ExpectedProtection.reportedRun(repository, name).filter(run -> !isOfLostMachine(run.begun()));
+            }
+
+            @Override
+            public boolean isOfLostMachine(Instant time) {
+                return AwaitedCluster.restoredAt(cluster).filter(time::isBefore).isPresent();
             }
 
             @Override

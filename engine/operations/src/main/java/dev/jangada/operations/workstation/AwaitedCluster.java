@@ -11,8 +11,13 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The note beside settings that were restored from a backup, until a setup has seen their cluster again. Meanwhile, the hosts may run a
@@ -24,6 +29,7 @@ import java.util.Optional;
  * @param formerRepository where the backups went, if the settings were restored from another place
  * @param copies the locations of the copies that are switched off
  * @param keys the other keys that are switched off
+ * @param addresses the addresses in the backup that the user has changed, with the new ones
  */
 public record AwaitedCluster(
         Optional<String> uid,
@@ -31,7 +37,8 @@ public record AwaitedCluster(
         boolean isRecoverable,
         Optional<String> formerRepository,
         List<String> copies,
-        List<String> keys) {
+        List<String> keys,
+        Map<String, String> addresses) {
 
     private static final String NAME = "awaited-cluster.json";
 
@@ -58,10 +65,49 @@ public record AwaitedCluster(
                     json.path("recoverable").asBoolean(),
                     Optional.ofNullable(json.path("formerRepository").textValue()),
                     json.path("copies").valueStream().map(JsonNode::asText).toList(),
-                    json.path("keys").valueStream().map(JsonNode::asText).toList()));
+                    json.path("keys").valueStream().map(JsonNode::asText).toList(),
+                    json.path("addresses")
+                            .propertyStream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey,
+                                    address -> address.getValue().asText()))));
         } catch (IOException e) {
             throw new Problem(e, ExitCode.FAILED, WorkstationMessage.CANNOT_READ, file, FileFailure.reason(e));
         }
+    }
+
+    /** Whether the settings of a cluster have the note. */
+    public static boolean isAwaited(Cluster cluster) {
+        return cluster.user()
+                .settings()
+                .path()
+                .map(AwaitedCluster::fileBeside)
+                .filter(Files::exists)
+                .isPresent();
+    }
+
+    /** The file with the time at which settings were restored. Unlike the note, it stays. */
+    public static Path timeBeside(Path settings) {
+        return settings.resolveSibling("restored-at");
+    }
+
+    /** When the settings of a cluster were restored from a backup. What ran before that, ran on a machine that is lost. */
+    public static Optional<Instant> restoredAt(Cluster cluster) {
+        return cluster.user().settings().path().map(AwaitedCluster::timeBeside).flatMap(file -> {
+            try {
+                return Optional.of(Instant.parse(Files.readString(file).strip()));
+            } catch (IOException | DateTimeException notRestored) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** This note after more addresses have changed. */
+    public AwaitedCluster withAddresses(Map<String, String> changes) {
+        var all = new HashMap<>(changes);
+        addresses.forEach(
+                (first, last) -> all.put(first, changes.getOrDefault(first, changes.getOrDefault(last, last))));
+        return new AwaitedCluster(uid, source, isRecoverable, formerRepository, copies, keys, all);
     }
 
     /**
@@ -94,6 +140,7 @@ public record AwaitedCluster(
         formerRepository.ifPresent(url -> json.put("formerRepository", url));
         copies.forEach(json.putArray("copies")::add);
         keys.forEach(json.putArray("keys")::add);
+        addresses.forEach(json.putObject("addresses")::put);
         return Json.bytes(json);
     }
 }

@@ -163,7 +163,7 @@ final class VolumeHoldsTest {
         var warnings = new ArrayList<Problem>();
         SourceName latest = SourceName.StoredBackup.LATEST;
         var _ = SourceVolumes.find(nights.cluster().moments(), nights.repository(), latest)
-                .require(volume, latest, warnings::add);
+                .require(volume, warnings::add);
         assertThat(warnings)
                 .singleElement()
                 .asString()
@@ -175,7 +175,7 @@ final class VolumeHoldsTest {
                 .orElseThrow()
                 .source());
         assertThat(SourceVolumes.find(nights.cluster().moments(), nights.repository(), held)
-                        .require(volume, held, warnings::add)
+                        .require(volume, warnings::add)
                         .summary()
                         .files())
                 .isEqualTo(DATA.size());

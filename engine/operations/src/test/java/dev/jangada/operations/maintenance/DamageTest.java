@@ -398,11 +398,11 @@ class DamageTest {
         String intact = volumes.sourceOf(stored.volume("db@0")).toString();
         var warnings = new ArrayList<Problem>();
 
-        assertThatThrownBy(() -> volumes.require(new VolumeName("shop", "db"), source, warnings::add))
+        assertThatThrownBy(() -> volumes.require(new VolumeName("shop", "db"), warnings::add))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.code()).isEqualTo("volume-data-missing"))
                 .hasMessageContaining(intact);
-        volumes.require(new VolumeName("shop", "wiki"), source, warnings::add);
+        volumes.require(new VolumeName("shop", "wiki"), warnings::add);
         assertThat(warnings)
                 .singleElement()
                 .satisfies(warning -> assertThat(warning).hasMessageContaining(intact));

@@ -115,7 +115,6 @@ class SetupLockTest {
                 Optional.empty(),
                 false,
                 false,
-                false,
                 SetupRequest.Timer.NOT_WANTED);
     }
 

@@ -197,7 +197,6 @@ final class SettingsRestoreTest {
                 Optional.empty(),
                 false,
                 false,
-                false,
                 SetupRequest.Timer.NOT_WANTED);
     }
 
@@ -381,6 +380,63 @@ final class SettingsRestoreTest {
         assertThat(host.user()).contains("ana");
         assertThat(host.keyFile()).contains(home.resolve("key"));
         assertThat(host.port()).contains(2222);
+    }
+
+    @Test
+    void newAddressesReachEveryVariableOfAnInventory() {
+        try (StoredNights nights = nights("/lost/nas")) {
+            backUp(
+                    nights,
+                    0,
+                    "uid",
+                    root -> inventory(root, directory -> {
+                        file(
+                                directory,
+                                "hosts.ini",
+                                "[kube_control_plane]\nnode1 ansible_host=10.0.0.1 ip=10.0.0.1\nnode2 ansible_host=10.0.0.11\n");
+                        file(
+                                directory,
+                                "group_vars/all.yml",
+                                "loadbalancer_apiserver: {address: 10.0.0.100}\nno_proxy: 10.0.0.1,10.0.0.11\n");
+                    }),
+                    true);
+        }
+        Settings settings = restore(_ -> {});
+        RestoredCluster cluster = RestoredCluster.find(shell(), request()).orElseThrow();
+
+        cluster.storeAddresses(Map.of("node1", "10.9.0.7", "10.0.0.100", "10.9.0.100"));
+        cluster.storeAddresses(Map.of("node1", "10.9.0.1"));
+
+        var hosts = shell().withHosts(new HostOverrides(settings.cluster().inventory(), Map.of()))
+                .hosts()
+                .require();
+        assertThat(hosts.hosts()).extracting(Host::address).containsExactly("10.9.0.1", "10.0.0.11");
+        assertThat(folder().resolve("files/inventory/hosts.ini")).content().contains("ip=10.9.0.1\n");
+        assertThat(folder().resolve("files/inventory/group_vars/all.yml"))
+                .hasContent("loadbalancer_apiserver: {address: 10.9.0.100}\nno_proxy: 10.9.0.1,10.0.0.11");
+    }
+
+    @Test
+    void aNewAddressIsStoredForAHostOfTheSettingsAndMistakesAreNamed() {
+        try (StoredNights nights = nights("/lost/nas")) {
+            backUp(nights);
+        }
+        var _ = restore(SettingsRestore::trust);
+        RestoredCluster cluster = RestoredCluster.find(shell(), request()).orElseThrow();
+
+        assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node9", "10.9.0.1")))
+                .hasMessageContaining("The hosts are: node1");
+        assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node1", "10.9.0.1:22")))
+                .hasMessageContaining("without a port");
+        assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node1", "-oProxyCommand")))
+                .hasMessageContaining("expected an IP address");
+        cluster.storeAddresses(Map.of("node1", "10.9.0.1", "api.test", "api.new.test"));
+
+        Path file = folder().resolve("jangada.yaml");
+        Settings settings = SettingsFile.read(file, home).settings();
+        assertThat(settings.hosts().getFirst().address()).contains("10.9.0.1");
+        assertThat(file).content().contains("# The three of the harbour");
+        assertThat(settings.cluster().kubeconfig().orElseThrow()).content().contains("https://api.new.test:6443");
     }
 
     @Test

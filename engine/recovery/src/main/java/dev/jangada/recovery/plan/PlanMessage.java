@@ -138,8 +138,6 @@ public enum PlanMessage implements Message {
     /** Members trust different CAs: host, file, another host. */
     DIFFERENT_AUTHORITIES,
     EXPIRED_AUTHORITY,
-    /** API servers cannot decrypt the Secrets of the backup: hosts. */
-    NO_ENCRYPTION,
     /** Workers that cannot be reached and may have been installed again: hosts. */
     WORKERS_LEFT,
     /** Files name addresses that hosts no longer have: host, files, old and new addresses. */

@@ -126,6 +126,18 @@ public record RecoveryPlan(
                 volumes);
     }
 
+    /** This plan with other steps, and with more obstacles and warnings. */
+    public RecoveryPlan with(
+            List<PlannedStep> otherSteps, List<LocalizedMessage> moreObstacles, List<LocalizedMessage> moreWarnings) {
+        return with(
+                otherSteps,
+                Stream.concat(obstacles.stream(), moreObstacles.stream()).toList(),
+                Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
+                outage,
+                target,
+                volumes);
+    }
+
     /**
      * The same plan with the volumes of its backup.
      *

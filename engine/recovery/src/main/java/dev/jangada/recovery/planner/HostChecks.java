@@ -171,9 +171,6 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
     void checkPki(List<PlannedMember> members) {
         PkiSurvey pki = survey.pki();
         pki.expired().forEach(file -> notes.warning(PlanMessage.EXPIRED_AUTHORITY, file));
-        if (!pki.withoutEncryption().isEmpty()) {
-            notes.warning(PlanMessage.NO_ENCRYPTION, String.join(", ", pki.withoutEncryption()));
-        }
         if (!pki.unreachable().isEmpty()) {
             notes.warning(PlanMessage.WORKERS_LEFT, String.join(", ", pki.unreachable()));
         }

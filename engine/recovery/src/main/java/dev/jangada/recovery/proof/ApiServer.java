@@ -1,15 +1,21 @@
 package dev.jangada.recovery.proof;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.Distribution;
+import dev.jangada.hosts.facts.ComponentManifest;
+import dev.jangada.hosts.facts.ControlPlaneSettings;
+import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.kube.cluster.PortableKubeconfig;
+import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +31,10 @@ import java.util.stream.Stream;
 public record ApiServer(ConnectedHost root, String address, String port) {
 
     private static final String KUBECTL = "PATH=$PATH:/usr/local/bin:/opt/bin; exec kubectl \"$@\"";
+    private static final String AS_CLIENT = """
+            file=$(mktemp -p /run) && trap 'rm -f "$file"' EXIT HUP && cat >"$file" || exit
+            PATH=$PATH:/usr/local/bin:/opt/bin kubectl --kubeconfig="$file" "$@"
+            """;
     private static final int COMMAND_NOT_FOUND = 127;
     private static final int LONGEST_ERROR = 300;
 
@@ -38,23 +48,14 @@ public record ApiServer(ConnectedHost root, String address, String port) {
      * @throws Problem if the node has no such manifest
      */
     public static ApiServer of(ConnectedHost root) {
-        String manifest = root.files()
-                .read(Distribution.API_SERVER_MANIFEST)
-                .map(content -> new String(content, StandardCharsets.UTF_8))
+        ComponentManifest manifest = ControlPlaneSettings.on(root)
+                .component(StaticPod.API_SERVER)
                 .orElseThrow(() -> new Problem(
                         ExitCode.FAILED, ProofMessage.NO_FILE, Distribution.API_SERVER_MANIFEST, root.name()));
         return new ApiServer(
                 root,
-                flag(manifest, "advertise-address").orElse("127.0.0.1"),
-                flag(manifest, "secure-port").orElse("6443"));
-    }
-
-    private static Optional<String> flag(String manifest, String name) {
-        return Pattern.compile("(?m)^[^#\\n]*--" + name + "=([0-9a-fA-F.:]+)")
-                .matcher(manifest)
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
+                manifest.flag("advertise-address").orElse("127.0.0.1"),
+                manifest.flag("secure-port").orElse("6443"));
     }
 
     String url() {
@@ -92,7 +93,36 @@ public record ApiServer(ConnectedHost root, String address, String port) {
                 "--server=" + url(),
                 "--request-timeout=10s"));
         words.addAll(List.of(arguments));
-        CommandResult result = root.run(Command.of(words.toArray(String[]::new)).withInput(input));
+        return output(root.run(Command.of(words.toArray(String[]::new)).withInput(input)));
+    }
+
+    /**
+     * Requests a path with other credentials, and fails as {@link #get} does.
+     *
+     * @param kubeconfig is in a private file in memory meanwhile
+     */
+    void getAs(PortableKubeconfig kubeconfig, String path, Duration timeout) {
+        var _ = output(root.run(Command.of(
+                        "sh",
+                        "-c",
+                        AS_CLIENT,
+                        "kubectl",
+                        "--request-timeout=" + timeout.toSeconds() + "s",
+                        "get",
+                        "--raw=" + path)
+                .withInput(kubeconfig.bytes())));
+    }
+
+    /** Reads what kubectl has printed; a missing node for no output. */
+    JsonNode parse(String json) {
+        try {
+            return Json.mapper().readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new Problem(e, ExitCode.FAILED, ProofMessage.KUBECTL_FAILED, root.name(), "JSON");
+        }
+    }
+
+    private String output(CommandResult result) {
         if (result.exit() == 0) {
             return result.text().strip();
         }

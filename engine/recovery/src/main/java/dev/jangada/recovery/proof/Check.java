@@ -27,6 +27,10 @@ public record Check(Subject subject, Status status, LocalizedMessage text) {
         DATA("data"),
         /** The API servers can decrypt the Secrets. */
         SECRETS("secrets"),
+        /** A Pod can use the API through its Service. */
+        POD_ACCESS("pod-access"),
+        /** The cluster's own objects have the new addresses of its hosts. */
+        ADDRESSES("addresses"),
         /** The Pods in {@code kube-system}. */
         SYSTEM_PODS("system-pods"),
         DNS("dns"),

@@ -4,15 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.etcd.client.StoredKey;
 import dev.jangada.hosts.procedure.HostScripts;
-import dev.jangada.kube.model.Json;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.proof.Check.Subject;
 import dev.jangada.recovery.service.ServiceMessage;
 import dev.jangada.recovery.service.StartupWatch;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a recovered cluster as its users see it: etcd's alarms, every API server, the data and Secrets that they serve, system Pods, DNS, and a kubeconfig. A check that
+ * Checks a recovered cluster as its users see it: etcd's alarms, every API server, the data and Secrets that they serve, the access of Pods to them, system Pods, DNS, and a kubeconfig. A check that
  * cannot run is unknown. A failed check does not fail the step, because etcd is recovered whatever they find.
  *
  * @param etcd a running member
@@ -88,7 +85,13 @@ public record ClusterChecks(
         List<ApiServer> live =
                 results.stream().flatMap(result -> result.live().stream()).toList();
         if (live.isEmpty()) {
-            Stream.of(Subject.DATA, Subject.SECRETS, Subject.SYSTEM_PODS, Subject.DNS, Subject.KUBECONFIG)
+            Stream.of(
+                            Subject.DATA,
+                            Subject.SECRETS,
+                            Subject.POD_ACCESS,
+                            Subject.SYSTEM_PODS,
+                            Subject.DNS,
+                            Subject.KUBECONFIG)
                     .forEach(subject -> checks.add(unknown(subject, LocalizedMessage.of(ProofMessage.NO_API_SERVER))));
             return checks;
         }
@@ -97,6 +100,7 @@ public record ClusterChecks(
                 List.of(
                         () -> orUnknown(Subject.DATA, () -> data(live)),
                         () -> orUnknown(Subject.SECRETS, () -> secrets(live)),
+                        () -> orUnknown(Subject.POD_ACCESS, new PodAccess(live, waiting, this::get)::check),
                         () -> orUnknown(Subject.SYSTEM_PODS, () -> pods(first)),
                         () -> orUnknown(Subject.DNS, () -> dns(first)),
                         () -> orUnknown(
@@ -120,10 +124,12 @@ public record ClusterChecks(
         return Check.unknown(
                 subject,
                 switch (subject) {
-                    case ETCD, LEASES, VOLUMES -> throw new IllegalArgumentException("not checked here: " + subject);
+                    case ETCD, LEASES, VOLUMES, ADDRESSES ->
+                        throw new IllegalArgumentException("not checked here: " + subject);
                     case API_SERVER -> ProofMessage.API_SERVER_UNKNOWN;
                     case ALARMS -> ProofMessage.ALARMS_UNKNOWN;
                     case SECRETS -> ProofMessage.SECRETS_UNKNOWN;
+                    case POD_ACCESS -> ProofMessage.POD_ACCESS_UNKNOWN;
                     case DATA -> ProofMessage.DATA_UNKNOWN;
                     case SYSTEM_PODS -> ProofMessage.PODS_UNKNOWN;
                     case DNS -> ProofMessage.DNS_UNKNOWN;
@@ -188,20 +194,11 @@ public record ClusterChecks(
     }
 
     private Served served(ApiServer server) {
-        String list = get(server, "--raw=/api/v1/namespaces?fieldSelector=metadata.name%3D" + NAMESPACE);
-        try {
-            JsonNode document = Json.mapper().readTree(list);
-            return new Served(
-                    document.at("/items/0/metadata/uid").asText(),
-                    document.at("/metadata/resourceVersion").asLong());
-        } catch (IOException notJson) {
-            throw new Problem(
-                    notJson,
-                    ExitCode.FAILED,
-                    ProofMessage.KUBECTL_FAILED,
-                    server.root().name(),
-                    "JSON");
-        }
+        JsonNode list =
+                server.parse(get(server, "--raw=/api/v1/namespaces?fieldSelector=metadata.name%3D" + NAMESPACE));
+        return new Served(
+                list.at("/items/0/metadata/uid").asText(),
+                list.at("/metadata/resourceVersion").asLong());
     }
 
     private Check data(List<ApiServer> servers) {

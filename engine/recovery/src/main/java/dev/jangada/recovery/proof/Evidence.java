@@ -3,6 +3,7 @@ package dev.jangada.recovery.proof;
 import dev.jangada.recovery.proof.Leases.Renewal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what shows that a recovery worked, while its steps run. Thread-safe. */
@@ -35,7 +36,7 @@ public final class Evidence {
 
     /** Adds the checks of the cluster. */
     public synchronized void add(List<Check> found) {
-        checks = List.copyOf(found);
+        checks = Stream.concat(checks.stream(), found.stream()).toList();
     }
 
     /** The checks of the cluster; none if the plan has no such step. */

@@ -1,6 +1,8 @@
 package dev.jangada.recovery.proof;
 
 import dev.jangada.etcd.client.StoredKey;
+import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.facts.ControlPlaneSettings;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -74,20 +76,27 @@ public record Leases(MemberConnection member) {
      *
      * @param start the revision with which the cluster began
      * @param gone nodes for which there is no need to wait
+     * @param controlPlane the control plane nodes; a controller without leader election there has no lease
      * @return empty lists if there are no leases, because etcd does not serve Kubernetes
      * @throws Problem if the control plane does not come back in three minutes
      */
-    public Renewal awaitRenewed(long start, Collection<String> gone, Waiting waiting) {
+    public Renewal awaitRenewed(
+            long start, Collection<String> gone, List<ConnectedHost> controlPlane, Waiting waiting) {
         if (list(PREFIX).isEmpty()) {
             return new Renewal(List.of(), List.of());
         }
+        Set<String> elected = controlPlane.stream()
+                .findFirst()
+                .map(root -> ControlPlaneSettings.on(root).electedControllers())
+                .orElse(NAMES);
         Renewal alive = waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_CONTROLLERS),
                 RENEWAL_TIMEOUT,
                 () -> Optional.of(now(start))
-                        .filter(renewal -> renewal.renewed().containsAll(NAMES)),
+                        .filter(renewal -> !renewal.renewed().isEmpty()
+                                && renewal.renewed().containsAll(elected)),
                 last -> Optional.of(now(start))
-                        // Without leader election, controllers have no leases.
+                        // A configuration file can switch off leader election too.
                         .filter(renewal -> !renewal.renewed().isEmpty())
                         .orElseThrow(() -> new Problem(
                                 last.orElse(null),

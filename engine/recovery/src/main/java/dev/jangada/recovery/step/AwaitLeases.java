@@ -25,6 +25,9 @@ record AwaitLeases(StepContext context) implements Step {
                             .awaitRenewed(
                                     start,
                                     context.plan().gone(),
+                                    context.controlPlaneNodes().stream()
+                                            .map(host -> context.scripts(host).root())
+                                            .toList(),
                                     context.waiting().unless(() -> failureOfAll(apiServers))));
         }
     }

@@ -103,6 +103,8 @@ public enum StepType implements StepKind {
             "control-plane start"),
     /** Waits until controllers and nodes renew their leases. */
     AWAIT_LEASES("await-leases", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new AwaitLeases(context)),
+    /** Updates the ConfigMaps that name the former addresses of the hosts. */
+    UPDATE_ADDRESSES("update-addresses", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new UpdateAddresses(context)),
     /** Checks API servers, data, system Pods, DNS and a kubeconfig. */
     CHECK_CLUSTER("check-cluster", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new CheckCluster(context)),
     UNLOCK("unlock", ALL_AT_ONCE, COMMIT, Undo.NO, Unlock::new, "lock release");
@@ -149,6 +151,15 @@ public enum StepType implements StepKind {
                             : step);
         }
         return extended;
+    }
+
+    /** The steps of {@link #newCluster}, for hosts with other addresses than in the backup. */
+    public static List<PlannedStep> withNewAddresses(List<PlannedStep> steps) {
+        return steps.stream()
+                .flatMap(step -> step.type() == CHECK_CLUSTER
+                        ? Stream.of(UPDATE_ADDRESSES.always(List.of()), step)
+                        : Stream.of(step))
+                .toList();
     }
 
     /** Whether the user must hear of the volumes: hosts were reinstalled, or a directory is lost. */

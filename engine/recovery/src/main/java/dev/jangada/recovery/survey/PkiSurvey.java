@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * @param different the hosts whose certificates and keys are not those of the backup
  * @param oldAddresses the files that name an address that a host no longer has, by their host
  * @param moved the former addresses with the present ones
- * @param withoutEncryption control planes that cannot decrypt the Secrets of the backup
  * @param unreachable workers whose certificates cannot be looked at
  * @param expired the CAs of the backup that have expired
  */
@@ -29,24 +28,22 @@ public record PkiSurvey(
         List<String> different,
         Map<String, List<String>> oldAddresses,
         Map<String, String> moved,
-        List<String> withoutEncryption,
         List<String> unreachable,
         List<String> expired) {
 
     /** No backup, or one without files of hosts. */
-    public static final PkiSurvey NONE = new PkiSurvey(List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of());
+    public static final PkiSurvey NONE = new PkiSurvey(List.of(), Map.of(), Map.of(), List.of(), List.of());
 
     public PkiSurvey {
         different = List.copyOf(different);
         oldAddresses = new LinkedHashMap<>(oldAddresses);
         moved = Map.copyOf(moved);
-        withoutEncryption = List.copyOf(withoutEncryption);
         unreachable = List.copyOf(unreachable);
         expired = List.copyOf(expired);
     }
 
     /** What was found on a host. */
-    private record Finding(Host host, boolean isDifferent, List<String> old, boolean lacksEncryption) {}
+    private record Finding(Host host, boolean isDifferent, List<String> old) {}
 
     /**
      * Looks at the hosts, also at the workers if it is another cluster. Nothing is changed there.
@@ -74,11 +71,7 @@ public record PkiSurvey(
                 Math.max(1, present.size()),
                 host -> {
                     HostPki own = HostPki.read(hosts.get(host.name()).asRoot(), pki, new ChangedAddresses(moved));
-                    return new Finding(
-                            host,
-                            !own.differences().isEmpty(),
-                            own.filesWithOldAddresses(),
-                            !own.missingEncryption().isEmpty());
+                    return new Finding(host, !own.differences().isEmpty(), own.filesWithOldAddresses());
                 },
                 findings::add);
         return new PkiSurvey(
@@ -91,11 +84,6 @@ public record PkiSurvey(
                         .collect(Collectors.toMap(
                                 found -> found.host().name(), Finding::old, (one, _) -> one, LinkedHashMap::new)),
                 moved,
-                findings.stream()
-                        .filter(Finding::lacksEncryption)
-                        .filter(found -> hosts.all().contains(found.host()))
-                        .map(found -> found.host().name())
-                        .toList(),
                 hosts.workers().stream()
                         .filter(host -> !present.contains(host))
                         .map(Host::name)

@@ -14,7 +14,8 @@ is_started() { [ -e "$started" ] && is_running "${unit:-kubelet.service}"; }
 # Behind all other drop-ins, because the last one decides. It stays over a reboot: a member that does not have its data yet would begin a
 # cluster of its own.
 first_start=/etc/systemd/system/$unit.d/zz-jangada-recovery.conf
-variables=$state/${prefix}first-start.env
+# Beside it, because SELinux does not let systemd read files in /var/lib.
+variables=${first_start%.conf}.env
 command=
 
 # Settings that only the first start has. Arguments: NAME=VALUE...
@@ -172,7 +173,7 @@ case $verb in
   put-back)
     if [ -z "$unit" ]; then
       before=$state/${settings##*/}
-      [ ! -e "$before" ] || mv "$before" "$settings"
+      [ ! -e "$before" ] || { mv "$before" "$settings" && relabel -- "$settings"; }
       exit 0
     fi
     release "$unit"

@@ -25,7 +25,7 @@ free_name() {
 # A new disk has no directory, or an empty one that belongs to root, but etcd may run as another user.
 make_place() {
   umask 077
-  mkdir -p "$data"
+  make_labelled "$data"
   [ -n "$unit" ] && [ ! -e "$member" ] || return 0
   user=$(systemctl show -p User "$unit" | sed 's/^User=//')
   [ -z "$user" ] || chown "$user" "$data"

@@ -36,7 +36,7 @@ case $verb in
   begin)
     origin=found
     [ -d "$2" ] || origin=created
-    (umask 022 && mkdir -p -- "$2")
+    (umask 022 && make_labelled "$2")
     store writing "$2" "$(identity "$2")" $origin
     ;;
   end) load "$record" && store written "$directory" "$known" "$origin" ;;

@@ -360,7 +360,6 @@ class PlannerTest {
                 List.of("a", "worker"),
                 Map.of("a", List.of("/etc/etcd.env")),
                 Map.of("10.0.0.11", "10.9.0.11"),
-                List.of("a"),
                 List.of("far"),
                 List.of("/etc/kubernetes/ssl/ca.crt"));
         RecoveryPlan plan = RecoveryPlanner.plan(
@@ -371,7 +370,6 @@ class PlannerTest {
         assertThat(plan.isExecutable()).isTrue();
         assertThat(plan.isOn(StepType.RESTORE_CERTIFICATES, "worker")).isTrue();
         assertThat(plan.isOn(StepType.STOP_ETCD, "worker")).isFalse();
-        assertThat(warnings(plan))
-                .containsExactly("older-data", "expired-authority", "no-encryption", "workers-left", "old-addresses");
+        assertThat(warnings(plan)).containsExactly("older-data", "expired-authority", "workers-left", "old-addresses");
     }
 }

@@ -459,7 +459,7 @@ class InterruptedStepsTest {
                         "ExecStart=/usr/bin/etcd --name a ",
                         " --initial-cluster a=https://a:2380,b=https://b:2380 --initial-cluster-token=x ",
                         " --initial-cluster-state=existing $MORE\n");
-        assertThat(host.path("/var/lib/jangada/recovery/1/first-start.env"))
+        assertThat(host.path("/etc/systemd/system/etcd.service.d/zz-jangada-recovery.env"))
                 .content()
                 .isBlank();
     }

@@ -1,5 +1,6 @@
 package dev.jangada.repair.address;
 
+import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.Distribution;
 import dev.jangada.hosts.FileType;
@@ -157,7 +158,7 @@ record AddressFiles(String host, Map<String, String> texts, boolean isWorker) {
         return texts.entrySet().stream()
                 .filter(file -> KUBELET_SETTINGS.matcher(file.getKey()).matches())
                 .flatMap(file -> NODE_IP.matcher(file.getValue()).results())
-                .flatMap(found -> Addresses.in(found.group(1)).stream())
+                .flatMap(found -> AddressText.in(found.group(1)).stream())
                 .findFirst();
     }
 
@@ -166,7 +167,7 @@ record AddressFiles(String host, Map<String, String> texts, boolean isWorker) {
         return texts.entrySet().stream()
                 .filter(file -> file.getKey().matches("/etc/kubernetes/[^/]+\\.conf"))
                 .flatMap(file -> SERVER.matcher(file.getValue()).results())
-                .flatMap(line -> Addresses.in(line.group()).stream())
+                .flatMap(line -> AddressText.in(line.group()).stream())
                 .distinct()
                 .toList();
     }

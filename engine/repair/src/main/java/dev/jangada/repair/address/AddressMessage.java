@@ -56,8 +56,7 @@ enum AddressMessage implements Message {
     CONFIG_MAPS,
     CONFIG_MAPS_STAY,
     CONFIG_MAPS_NOT_UPDATED,
-    OTHER_OBJECTS,
-    NO_JSON;
+    OTHER_OBJECTS;
 
     LocalizedMessage of(Object... arguments) {
         return new LocalizedMessage(this, List.of(arguments));

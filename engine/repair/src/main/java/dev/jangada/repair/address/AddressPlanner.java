@@ -1,5 +1,6 @@
 package dev.jangada.repair.address;
 
+import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.StaticPod;
@@ -272,7 +273,7 @@ final class AddressPlanner {
                 .distinct()
                 .filter(server -> moves.from(server).isEmpty())
                 .filter(server ->
-                        observation.hosts().stream().noneMatch(host -> Addresses.areSame(host.address(), server)))
+                        observation.hosts().stream().noneMatch(host -> AddressText.areSame(host.address(), server)))
                 .filter(server ->
                         observation.hosts(HostRole.CONTROL_PLANE).stream().allMatch(host -> hasLeft(host, server)))
                 .forEach(server -> draft.warning(AddressMessage.ENDPOINT_LEFT_BEHIND, server));

@@ -1,5 +1,6 @@
 package dev.jangada.repair.address;
 
+import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.hosts.procedure.HostConnections;
@@ -25,8 +26,8 @@ record HostNetwork(List<Interface> interfaces, String sshAddress, List<String> i
 
         /** Whether another address is in its subnet. */
         boolean covers(String other) {
-            byte[] own = Addresses.parse(address).map(InetAddress::getAddress).orElse(new byte[0]);
-            return Addresses.parse(other)
+            byte[] own = AddressText.parse(address).map(InetAddress::getAddress).orElse(new byte[0]);
+            return AddressText.parse(other)
                     .map(InetAddress::getAddress)
                     .filter(bytes -> bytes.length == own.length)
                     .filter(bytes ->
@@ -72,7 +73,7 @@ record HostNetwork(List<Interface> interfaces, String sshAddress, List<String> i
     /** The interface with an address. */
     Optional<Interface> with(String address) {
         return interfaces.stream()
-                .filter(one -> Addresses.areSame(one.address(), address))
+                .filter(one -> AddressText.areSame(one.address(), address))
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.repair.address;
 
+import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
@@ -38,7 +39,7 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
     private static List<String> listeners(ObservedHost host) {
         return host.facts().etcd().stream()
                 .flatMap(etcd -> host.facts().missingAddresses(etcd).stream())
-                .filter(address -> Addresses.parse(address).isPresent())
+                .filter(address -> AddressText.parse(address).isPresent())
                 .distinct()
                 .toList();
     }
@@ -69,8 +70,8 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
 
     /** Whether the settings say that others reach a host under an address, for example through NAT. */
     static boolean isAlias(ObservedHost host, String address) {
-        return Addresses.areSame(address, host.host().address())
-                || Addresses.areSame(address, value(host.host().accessIp()));
+        return AddressText.areSame(address, host.host().address())
+                || AddressText.areSame(address, value(host.host().accessIp()));
     }
 
     /** The addresses that etcd and the API server of a host take for their own. */
@@ -80,12 +81,13 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
                         (EtcdInstallation etcd) -> Stream.concat(etcd.listenUrls().stream(), etcd.peerUrls().stream()));
         Stream<String> ofApiServer =
                 host.pod(Component.API_SERVER).stream().map(pod -> pod.flags().getOrDefault("advertise-address", ""));
-        return Addresses.in(String.join(" ", Stream.concat(ofEtcd, ofApiServer).toList()));
+        return AddressText.in(
+                String.join(" ", Stream.concat(ofEtcd, ofApiServer).toList()));
     }
 
     /** Whether a host has an address on an interface. */
     static boolean has(ObservedHost host, String address) {
-        return Addresses.parse(address)
+        return AddressText.parse(address)
                 .filter(host.facts().addresses()::contains)
                 .isPresent();
     }
@@ -102,7 +104,7 @@ record LostAddress(String host, String address, Optional<String> replacement, Op
     /** Decides whether a host, which may be a worker, has a new address for one that it has lost. */
     static LostAddress of(Host host, String address, Observation observation) {
         String declared = value(host.ip());
-        if (Stream.of(declared, value(host.accessIp())).anyMatch(one -> Addresses.areSame(one, address))) {
+        if (Stream.of(declared, value(host.accessIp())).anyMatch(one -> AddressText.areSame(one, address))) {
             return doubted(host, address, AddressMessage.IN_INVENTORY.of(host.name(), address));
         }
         Optional<HostNetwork> read = observation.get(new HostNetwork.Reading(host.name(), address));

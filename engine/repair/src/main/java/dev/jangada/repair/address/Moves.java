@@ -1,5 +1,6 @@
 package dev.jangada.repair.address;
 
+import dev.jangada.hosts.AddressText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,20 +39,20 @@ record Moves(List<Move> moves) {
     /** The move away from an address. */
     Optional<Move> from(String address) {
         return moves.stream()
-                .filter(move -> Addresses.areSame(move.from(), address))
+                .filter(move -> AddressText.areSame(move.from(), address))
                 .findFirst();
     }
 
     /** The move to an address. */
     Optional<Move> to(String address) {
         return moves.stream()
-                .filter(move -> Addresses.areSame(move.to(), address))
+                .filter(move -> AddressText.areSame(move.to(), address))
                 .findFirst();
     }
 
     /** A text with the new addresses. Applying it twice is wrong if one host has the old address of another. */
     String apply(String text) {
-        return Addresses.replace(text, address -> from(address).map(Move::to).orElse(address));
+        return AddressText.replace(text, address -> from(address).map(Move::to).orElse(address));
     }
 
     /** Like {@link #apply} for {@code /etc/hosts}, where a line that names the new owner of an address is correct already. */
@@ -71,7 +72,7 @@ record Moves(List<Move> moves) {
     Map<String, String> forCertificates() {
         return moves.stream()
                 .collect(Collectors.toMap(
-                        move -> Addresses.parse(move.from()).orElseThrow().getHostAddress(),
+                        move -> AddressText.parse(move.from()).orElseThrow().getHostAddress(),
                         Move::to,
                         (one, _) -> one));
     }

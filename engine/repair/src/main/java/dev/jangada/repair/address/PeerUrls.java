@@ -2,6 +2,7 @@ package dev.jangada.repair.address;
 
 import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberChanges;
+import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.MemberConnection;
@@ -32,9 +33,9 @@ record PeerUrls(boolean isForEvents, List<String> through, Map<String, List<Stri
         return observation.hosts().stream()
                 .filter(host -> observation.hasQuorum() && host.etcd().isPresent())
                 .filter(host -> {
-                    List<String> own = Addresses.in(
+                    List<String> own = AddressText.in(
                             String.join(" ", host.etcd().orElseThrow().peerUrls()));
-                    List<String> listed = Addresses.in(String.join(" ", listed(observation, host)));
+                    List<String> listed = AddressText.in(String.join(" ", listed(observation, host)));
                     return !own.isEmpty()
                             && !listed.isEmpty()
                             && own.stream().allMatch(address -> LostAddress.has(host, address))

@@ -87,7 +87,14 @@ final class RepairProof {
     /** Only a renewed lease shows that a controller or kubelet can use the API. */
     private Check leases(MemberConnection member, long revision, Waiting waiting) {
         try {
-            Leases.Renewal renewal = new Leases(member).awaitRenewed(revision, unreachable(), waiting);
+            Leases.Renewal renewal = new Leases(member)
+                    .awaitRenewed(
+                            revision,
+                            unreachable(),
+                            hosts(HostRole.CONTROL_PLANE).stream()
+                                    .map(node -> context.on(node).root())
+                                    .toList(),
+                            waiting);
             return renewal.missing().isEmpty()
                     ? new Check(Subject.LEASES, Status.OK, LocalizedMessage.of(RepairMessage.LEASES_RENEWED))
                     : new Check(

@@ -28,6 +28,7 @@ make_directory() {
   make_directory "${1%/*}"
   keep "$1"
   mkdir -m 755 -- "$1"
+  relabel -- "$1"
 }
 # Arguments: kept|absent PATH
 put_back() {

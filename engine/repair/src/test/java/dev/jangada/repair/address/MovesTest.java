@@ -118,12 +118,12 @@ class MovesTest {
         configMap.withObject("/metadata").put("name", "cni");
         configMap.withObject("/data").put("hosts", "first\n10.0.0.1\n").put("other", "10.0.0.11");
 
-        ObjectNode patch = ConfigMaps.patch(configMap, SWAP).orElseThrow();
+        ObjectNode patch = ConfigMaps.of(SWAP).patch(configMap).orElseThrow();
 
         assertThat(patch.path("data")).isEqualTo(Json.object().put("hosts", "first\n10.0.0.2\n"));
-        assertThat(ConfigMaps.patch(patch, SWAP)).isEmpty();
+        assertThat(ConfigMaps.of(SWAP).patch(patch)).isEmpty();
         ObjectNode list = Json.object();
         list.putArray("items").add(configMap).add(patch);
-        assertThat(ConfigMaps.withOldAddresses(list, SWAP)).containsExactly("ConfigMap cni");
+        assertThat(ConfigMaps.of(SWAP).withOldAddresses(list)).containsExactly("ConfigMap cni");
     }
 }

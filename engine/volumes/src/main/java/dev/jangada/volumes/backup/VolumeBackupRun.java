@@ -129,7 +129,9 @@ public final class VolumeBackupRun {
                     List.copyOf(backups.stored.values()),
                     List.copyOf(backups.gaps.values()),
                     plan.notCovered(),
-                    Optional.empty());
+                    /* failure= */ Optional.empty(),
+                    /* removed= */ List.of(),
+                    hosts.fallback().map(Remark::of));
         }
     }
 

@@ -80,6 +80,12 @@ final class JobHost implements ConnectedHost, Mover {
         return jobs.use(this, () -> job.pod().run(inside, output));
     }
 
+    /** Nothing of its output has been used yet, so a command can run again in the Pod that replaces a lost one. */
+    @Override
+    public CommandResult run(Command command) {
+        return repeated(() -> ConnectedHost.super.run(command));
+    }
+
     @Override
     public void prepare() {
         var _ = attempt(() -> false, (_, _) -> true);
@@ -114,12 +120,17 @@ final class JobHost implements ConnectedHost, Mover {
         }
     }
 
-    /** Runs a task, and repeats it if its Pod or the connection is lost. A capture then reuses what was uploaded. */
+    /** A capture that is repeated reuses what was uploaded. */
     private <T> T attempt(Supplier<T> streamed, BiFunction<WorkerSession, DirectAccess, T> inWorker) {
+        return repeated(() -> once(streamed, inWorker));
+    }
+
+    /** Repeats work whose Pod or connection is lost. */
+    private <T> T repeated(Supplier<T> work) {
         return jobs.use(this, () -> {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    return once(streamed, inWorker);
+                    return work.get();
                 } catch (Problem problem) {
                     if (problem.message() != JobMessage.JOB_LOST || attempt == MAX_ATTEMPTS) {
                         // A refusal would say that nothing was changed.
@@ -176,7 +187,7 @@ final class JobHost implements ConnectedHost, Mover {
             }
             stopWorker();
             direct = Optional.empty();
-            warnings.accept(new Problem(problem, ExitCode.DONE, JobMessage.JOB_WITHOUT_REPOSITORY, node, problem));
+            jobs.fallBack(new Problem(problem, ExitCode.DONE, JobMessage.JOB_WITHOUT_REPOSITORY, node, problem));
             return Optional.empty();
         }
     }

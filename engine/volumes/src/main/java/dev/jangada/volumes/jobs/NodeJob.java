@@ -98,12 +98,19 @@ final class NodeJob implements AutoCloseable {
             }
             failure = result.lastError();
         } catch (Problem problem) {
-            if (problem.message() != JobMessage.JOB_LOST) {
+            // An image without a shell breaks the connection too, but its Pod stays.
+            if (problem.message() != JobMessage.JOB_LOST || isDeleted(started)) {
                 throw problem;
             }
             failure = problem.localized().arguments().getLast();
         }
         throw new Problem(ExitCode.FAILED, JobMessage.JOB_NOT_PREPARED, node, options.image(), failure);
+    }
+
+    private boolean isDeleted(JobPod started) {
+        return api.get(VolumeApi.POD, options.namespace(), started.name())
+                .filter(found -> !VolumeApi.isTerminating(found))
+                .isEmpty();
     }
 
     private boolean isNodeReady() {

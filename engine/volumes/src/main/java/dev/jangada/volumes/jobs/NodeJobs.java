@@ -45,6 +45,7 @@ public final class NodeJobs implements NodeTransport {
     private final Semaphore streams = new Semaphore(NodeHosts.MAX_PARALLEL_STREAMS, true);
     private @Nullable TemporaryObjects temporary;
     private int nodeCount;
+    private volatile Optional<Problem> fallback = Optional.empty();
 
     /**
      * Makes no request yet.
@@ -83,6 +84,17 @@ public final class NodeJobs implements NodeTransport {
     @Override
     public int parallel() {
         return options.parallel();
+    }
+
+    /** Reports that data is streamed although it should not be. */
+    public void fallBack(Problem reason) {
+        fallback = Optional.of(reason);
+        warnings.accept(reason);
+    }
+
+    @Override
+    public Optional<Problem> fallback() {
+        return fallback;
     }
 
     /** The bytes per second for one worker, so that all together keep a limit. */

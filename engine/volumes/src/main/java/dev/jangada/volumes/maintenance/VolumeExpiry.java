@@ -61,15 +61,16 @@ record VolumeExpiry(
         var kept = new HashSet<>(kept(policy, clock));
         Set<VolumeName> expired = expired(policy, clock);
         histories(volume -> !expired.contains(volume.name())).forEach(history -> {
-            var byEnd = new TreeMap<Instant, Id>();
+            // From which time on a backup without data of its own uses each one.
+            var byStart = new TreeMap<Instant, Id>();
             var withOwnData = new HashSet<Id>();
             history.forEach(volume -> {
-                byEnd.put(volume.summary().finished(), volume.id());
+                byStart.put(volume.origin().backupTime().orElse(volume.summary().finished()), volume.id());
                 volume.origin().backup().ifPresent(withOwnData::add);
             });
             staying.stream()
                     .filter(backup -> !withOwnData.contains(backup.original()))
-                    .flatMap(backup -> Stream.ofNullable(byEnd.floorEntry(backup.time())))
+                    .flatMap(backup -> Stream.ofNullable(byStart.floorEntry(backup.time())))
                     .forEach(earlier -> kept.add(earlier.getValue()));
         });
         return withDumps(kept);

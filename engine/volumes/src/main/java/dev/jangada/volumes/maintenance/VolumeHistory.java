@@ -8,6 +8,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -125,12 +126,15 @@ public final class VolumeHistory {
     private Map<VolumeName, VolumeBackup> find(AsOf asOf) {
         var found = new HashMap<VolumeName, VolumeBackup>();
         byName.forEach((name, history) -> {
-            for (int i = countUpTo(history, timeOf(asOf)) - 1; i >= 0; i--) {
-                if (asOf.admits(history.get(i))) {
-                    found.put(name, history.get(i));
-                    break;
-                }
+            int end = countUpTo(history, timeOf(asOf));
+            // The volumes of an earlier backup can be read after a later one.
+            while (end < history.size() && asOf.admits(history.get(end))) {
+                end++;
             }
+            history.subList(0, end).reversed().stream()
+                    .filter(asOf::admits)
+                    .findFirst()
+                    .ifPresent(volume -> found.put(name, volume));
         });
         if (asOf instanceof AsOf.OfBackup(Backup backup)) {
             byBackup.getOrDefault(Optional.of(backup.original()), List.of())
@@ -167,7 +171,12 @@ public final class VolumeHistory {
     }
 
     private static boolean hasBegun(VolumeRuns.Entry run, AsOf asOf) {
-        return isOwn(run, asOf) || !run.time().isAfter(timeOf(asOf));
+        return isAwaited(run, asOf) || !run.time().isAfter(timeOf(asOf));
+    }
+
+    /** Whether a restore uses the data of a run whenever that ended. */
+    private static boolean isAwaited(VolumeRuns.Entry run, AsOf asOf) {
+        return asOf instanceof AsOf.OfBackup(Backup backup) && run.origin().isNotAfter(backup);
     }
 
     /** The newest run of all PVCs that had begun at first, and the runs after it, oldest first. */
@@ -248,7 +257,7 @@ public final class VolumeHistory {
                 if (isOwn(run, first)) {
                     losses.add(loss);
                     earlier.remove(volume.name());
-                } else if (volume.finished().isAfter(timeOf(first))) {
+                } else if (!isAwaited(run, first) && volume.finished().isAfter(timeOf(first))) {
                     if (!volume.finished().isAfter(timeOf(last))) {
                         losses.add(loss);
                     }

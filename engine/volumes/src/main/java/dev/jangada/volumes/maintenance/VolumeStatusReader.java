@@ -49,6 +49,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 0, entries.stream().map(VolumeRuns.Entry::isFull).toList().lastIndexOf(true));
         Optional<VolumeStatus.Run> newest = Optional.empty();
         Optional<LocalizedMessage> failure = Optional.empty();
+        Optional<LocalizedMessage> fallback = Optional.empty();
         var gaps = new TreeMap<String, LocalizedMessage>();
         var stored = new HashSet<String>();
         var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
@@ -65,6 +66,9 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                         .filter(volume -> volume.method() != VolumeMethod.DUMP)
                         .forEach(volume -> stored.add(volume.name().toString()));
                 run.stored().forEach(volume -> noteProtection(volume, unprotected));
+                if (run.pvcs() > 0) {
+                    fallback = run.fallback().map(Remark::localized);
+                }
                 if (entry.isFull() && entry.volumes() == 0 && entry.gaps() > 0) {
                     // A run in which every volume failed does not make the data any newer.
                     newest = entries.reversed().stream()
@@ -100,6 +104,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 failure,
                 gaps,
                 unprotected,
+                fallback,
                 attempted,
                 verification,
                 stored,

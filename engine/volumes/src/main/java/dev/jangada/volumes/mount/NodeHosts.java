@@ -84,6 +84,11 @@ public final class NodeHosts implements AutoCloseable {
         this.transport = Optional.empty();
     }
 
+    /** Why data has taken a slower way than the settings intend. */
+    public Optional<Problem> fallback() {
+        return transport.flatMap(NodeTransport::fallback);
+    }
+
     private void list(VolumeApi api) {
         api.list(VolumeApi.NODE, Selection.ALL, node -> nodes.put(VolumeApi.name(node), Node.of(node)));
     }

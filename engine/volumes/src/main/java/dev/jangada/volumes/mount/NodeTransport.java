@@ -1,6 +1,8 @@
 package dev.jangada.volumes.mount;
 
 import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.problem.Problem;
+import java.util.Optional;
 
 /** Reaches the nodes of a cluster without SSH. Thread-safe. */
 public interface NodeTransport extends AutoCloseable {
@@ -12,6 +14,9 @@ public interface NodeTransport extends AutoCloseable {
 
     /** How many nodes may be used at the same time. */
     int parallel();
+
+    /** Why data has taken a slower way than the settings intend. */
+    Optional<Problem> fallback();
 
     @Override
     void close();

@@ -158,7 +158,9 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
                     data(checkTarget(files)),
                     tree,
                     paths,
-                    backup.isUndoCopy() ? TreeRestore.Existing.REVERT : TreeRestore.Existing.REPLACE,
+                    backup.isUndoCopy() || paths.stream().anyMatch(DatabasePaths::isJournal)
+                            ? TreeRestore.Existing.REVERT
+                            : TreeRestore.Existing.REPLACE,
                     excludedNow());
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));

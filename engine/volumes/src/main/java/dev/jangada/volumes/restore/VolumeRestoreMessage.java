@@ -16,5 +16,6 @@ public enum VolumeRestoreMessage implements Message {
     NO_BACKUP_FOR_RECORD,
     OWNER_NOT_KEPT,
     WHOLE_SYSTEM_DIRECTORY,
-    DISK_NOT_MOUNTED
+    DISK_NOT_MOUNTED,
+    PART_OF_DATABASE
 }

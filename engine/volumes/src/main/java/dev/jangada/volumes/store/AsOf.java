@@ -9,7 +9,7 @@ public sealed interface AsOf {
     /** The newest data of each volume. */
     record Newest() implements AsOf {}
 
-    /** The data that was read for a backup. For a volume that has none, the newest from before the backup. */
+    /** The data that was read for a backup. For a volume that has none, the newest that was read for an earlier backup, whenever that ended. */
     record OfBackup(Backup backup) implements AsOf {}
 
     /** The newest data that was read completely by a time, so that it has nothing that was written later. */
@@ -20,7 +20,7 @@ public sealed interface AsOf {
         return switch (this) {
             case Newest _ -> true;
             case OfBackup(Backup backup) ->
-                volume.origin().belongsTo(backup)
+                volume.origin().isNotAfter(backup)
                         || !volume.summary().finished().isAfter(backup.time());
             case Time(Instant time) -> !volume.summary().finished().isAfter(time);
         };

@@ -103,6 +103,7 @@ final class RecordJson {
         missing(json.putArray("notCovered"), run.notCovered());
         run.removed().forEach(volume -> name(json.withArrayProperty("removed").addObject(), volume));
         run.failure().ifPresent(failure -> remark(json.putObject("failure"), failure));
+        run.fallback().ifPresent(reason -> remark(json.putObject("fallback"), reason));
         return Json.bytes(json);
     }
 
@@ -127,7 +128,8 @@ final class RecordJson {
                         list(json, "gaps", RecordJson::missing),
                         list(json, "notCovered", RecordJson::missing),
                         object(json, "failure").map(RecordJson::remark),
-                        list(json, "removed", RecordJson::name)));
+                        list(json, "removed", RecordJson::name),
+                        object(json, "fallback").map(RecordJson::remark)));
     }
 
     static Problem damaged(Id snapshot, Exception cause) {

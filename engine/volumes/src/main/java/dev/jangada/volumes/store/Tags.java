@@ -6,8 +6,6 @@ import java.util.Optional;
 /** The tags of a snapshot, most of them {@code KEY=VALUE}. */
 record Tags(List<String> all) {
 
-    static final String BACKUP_KEY = "backup";
-
     static String tag(String key, Object value) {
         return key + "=" + value;
     }

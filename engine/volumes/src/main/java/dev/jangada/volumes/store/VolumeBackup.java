@@ -85,8 +85,7 @@ public record VolumeBackup(
             Origin origin, VolumeRecord record, Id tree, Optional<Id> parent, Optional<Lineage> lineage) {
         VolumeSummary summary = record.summary();
         var tags = new ArrayList<>(List.of(VOLUME_TAG));
-        origin.backup().ifPresent(backup -> tags.add(tag(Tags.BACKUP_KEY, backup)));
-        origin.undoOf().ifPresent(restore -> tags.add(tag("undo", restore)));
+        tags.addAll(origin.tags());
         tags.add(tag("method", summary.method().storedCode()));
         Consistency consistency = summary.consistency();
         tags.add(tag("consistency", consistency.released().storedCode()));
@@ -142,11 +141,7 @@ public record VolumeBackup(
                     id,
                     snapshot.original().orElse(id),
                     snapshot.tree(),
-                    new Origin(
-                            snapshot.host(),
-                            tags.find(Tags.BACKUP_KEY).map(Id::parse),
-                            tags.find("undo"),
-                            snapshot.program()),
+                    Origin.of(snapshot),
                     new VolumeSummary(
                             name,
                             Coded.parse(VolumeMethod.class, tags.text("method")),

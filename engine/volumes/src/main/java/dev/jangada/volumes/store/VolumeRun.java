@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param notCovered the PVCs that are excluded, or that no method can read
  * @param failure why the run did not reach all volumes, for example because the PVCs could not be listed
  * @param removed the volumes that {@link #without} has taken out
+ * @param fallback why data passed through the API server instead of going directly from the Jobs to the repository
  */
 public record VolumeRun(
         Origin origin,
@@ -29,8 +30,8 @@ public record VolumeRun(
         List<Missing> gaps,
         List<Missing> notCovered,
         Optional<Remark> failure,
-        List<VolumeName> removed) {
-
+        List<VolumeName> removed,
+        Optional<Remark> fallback) {
     public VolumeRun {
         stored = List.copyOf(stored);
         gaps = List.copyOf(gaps);
@@ -48,7 +49,7 @@ public record VolumeRun(
             List<Missing> gaps,
             List<Missing> notCovered,
             Optional<Remark> failure) {
-        this(origin, started, finished, isLimited, stored, gaps, notCovered, failure, List.of());
+        this(origin, started, finished, isLimited, stored, gaps, notCovered, failure, List.of(), Optional.empty());
     }
 
     /** Whether every volume that should have been backed up was. */
@@ -82,7 +83,8 @@ public record VolumeRun(
                 gaps.stream().filter(volume -> names.test(volume.name())).toList(),
                 notCovered.stream().filter(volume -> names.test(volume.name())).toList(),
                 failure,
-                removed);
+                removed,
+                fallback);
     }
 
     /** Every volume that the run knew about, except the {@link #removed} ones. */

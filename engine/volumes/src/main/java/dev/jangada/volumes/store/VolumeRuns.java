@@ -96,7 +96,7 @@ public final class VolumeRuns {
                         .toList())
                 .orElseGet(() -> VolumeHolds.tags(earlier, run, accepting)));
         marks.stream().filter(mark -> !tags.contains(mark)).forEach(tags::add);
-        run.origin().backup().ifPresent(backup -> tags.add(Tags.tag(Tags.BACKUP_KEY, backup)));
+        tags.addAll(run.origin().tags());
         tags.add(Tags.tag("volumes", run.stored().size()));
         tags.add(Tags.tag("gaps", run.gaps().size()));
         tags.add(Tags.tag("bytes", run.bytes()));
@@ -171,11 +171,7 @@ public final class VolumeRuns {
             return Optional.of(new Entry(
                     id,
                     snapshot.tree(),
-                    new Origin(
-                            snapshot.host(),
-                            tags.find(Tags.BACKUP_KEY).map(Id::parse),
-                            Optional.empty(),
-                            snapshot.program()),
+                    Origin.of(snapshot),
                     snapshot.time(),
                     tags.number("volumes"),
                     tags.number("gaps"),

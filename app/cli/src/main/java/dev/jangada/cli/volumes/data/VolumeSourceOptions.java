@@ -60,7 +60,7 @@ final class VolumeSourceOptions {
 
     /** The backup of a volume that the user names. */
     VolumeBackup require(Jangada jangada, SourceVolumes volumes, String text) {
-        return volumes.require(name(jangada, volumes, text), source(), jangada.terminal()::warn);
+        return volumes.require(name(jangada, volumes, text), jangada.terminal()::warn);
     }
 
     /** A command line that lists the files of a volume in the same source. */

@@ -60,31 +60,13 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
 
     /** Stores a backup and a run that begins a minute later, and returns the beginning of the backup's ID. */
     String backUp(Instant time, List<String> volumes, List<String> gaps) {
-        var objects = new FakeSource("live:cais").add("""
-                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}""");
-        return backUp(time, objects, volumes, gaps, List.of());
+        return backUp(time, objects(), volumes, gaps, List.of());
     }
 
     /** As the other method, with these objects, and with warnings about each volume. */
     String backUp(Instant time, FakeSource objects, List<String> volumes, List<String> gaps, List<Remark> warnings) {
         try (Repository repository = open()) {
-            Backup backup = new Backups(repository)
-                    .create(new BackupRequest(
-                            "cais",
-                            Optional.empty(),
-                            Optional.of(objects),
-                            Optional.empty(),
-                            Workstation.NONE,
-                            selection,
-                            !selection.isAll(),
-                            List.of(),
-                            List.of(),
-                            TOOL,
-                            fixture.folder().resolve("tmp"),
-                            Clock.fixed(time, ZoneOffset.UTC),
-                            1,
-                            CreateProgress.NONE))
-                    .backup();
+            Backup backup = create(repository, time, objects);
             var store = new VolumeStore(repository);
             Origin origin = Origin.of(backup, TOOL);
             Instant started = time.plusSeconds(60);
@@ -112,6 +94,38 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
                             Optional.empty()));
             return backup.id().brief();
         }
+    }
+
+    /** Stores a backup without a run, and returns the beginning of its ID. */
+    String backUpObjects(Instant time) {
+        try (Repository repository = open()) {
+            return create(repository, time, objects()).id().brief();
+        }
+    }
+
+    private static FakeSource objects() {
+        return new FakeSource("live:cais").add("""
+                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}""");
+    }
+
+    private Backup create(Repository repository, Instant time, FakeSource objects) {
+        return new Backups(repository)
+                .create(new BackupRequest(
+                        "cais",
+                        Optional.empty(),
+                        Optional.of(objects),
+                        Optional.empty(),
+                        Workstation.NONE,
+                        selection,
+                        !selection.isAll(),
+                        List.of(),
+                        List.of(),
+                        TOOL,
+                        fixture.folder().resolve("tmp"),
+                        Clock.fixed(time, ZoneOffset.UTC),
+                        1,
+                        CreateProgress.NONE))
+                .backup();
     }
 
     static String motd(String volume, Instant backupTime) {

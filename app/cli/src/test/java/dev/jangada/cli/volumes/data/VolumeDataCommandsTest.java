@@ -118,6 +118,33 @@ class VolumeDataCommandsTest {
         assertThat(fixture.must("volumes", "list")).contains("live, with hooks", "The node is down.");
     }
 
+    /** The recorder makes such backups, at any time. */
+    @Test
+    void aBackupWithoutVolumesGetsThoseThatWereStillBeingReadForTheOneBefore() {
+        Instant nightly = NOW.minus(Duration.ofHours(2));
+        var stored = new StoredVolumes(fixture);
+        String first = stored.backUp(nightly, List.of(UPLOADS, "shop/new"), List.of());
+        String second = stored.backUpObjects(nightly.plusSeconds(14));
+
+        assertThat(catOnTerminal(UPLOADS, "motd.txt").out()).isEqualTo(StoredVolumes.motd(UPLOADS, nightly));
+
+        CliResult during = catOnTerminal(UPLOADS, "motd.txt", "--from=backup:@" + nightly.plusSeconds(90));
+        assertThat(during.out()).isEqualTo(StoredVolumes.motd(UPLOADS, NEWEST));
+        assertThat(during.err())
+                .containsIgnoringWhitespaces("was not complete yet at this moment", "--from backup:" + first);
+        CliResult firstData = catOnTerminal("shop/new", "motd.txt", "--from=backup:@" + nightly.plusSeconds(90));
+        assertThat(firstData.out()).isEqualTo(StoredVolumes.motd("shop/new", nightly));
+        assertThat(firstData.err()).containsIgnoringWhitespaces("has no data from before this moment");
+
+        // Retention keeps the newest backup of a day, and what that restores.
+        var _ = stored.backUp(NOW.minus(Duration.ofHours(1)), List.of(UPLOADS), List.of());
+        fixture.must("backup", "forget", "--keep-last=2", "--yes");
+        assertThat(fixture.must("backup", "list")).contains(second).doesNotContain(first);
+        assertThat(catOnTerminal(UPLOADS, "motd.txt", "--from=backup:" + second).out())
+                .isEqualTo(StoredVolumes.motd(UPLOADS, nightly));
+        fixture.must("repository", "check");
+    }
+
     /** Loading a dump of yesterday over the files of today would lose a day. */
     @Test
     void aBuiltInDumpIsNamedOnlyWithTheFilesOfItsRun() {
@@ -126,7 +153,8 @@ class VolumeDataCommandsTest {
             try (Repository repository = stored.open()) {
                 var store = new VolumeStore(repository);
                 Optional<String> cluster = Optional.of("cais");
-                return new SourceVolumes(repository, store, cluster, store.catalog(cluster), new AsOf.Newest())
+                return new SourceVolumes(
+                                repository, store, cluster, store.catalog(cluster), new AsOf.Newest(), Optional.empty())
                         .dumps().stream().map(dump -> dump.name().toString()).toList();
             }
         };

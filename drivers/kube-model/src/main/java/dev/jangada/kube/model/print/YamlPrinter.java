@@ -1,5 +1,6 @@
 package dev.jangada.kube.model.print;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -48,9 +49,14 @@ public final class YamlPrinter implements ObjectPrinter {
         this.list = list;
     }
 
+    /** One document. */
+    public static String text(JsonNode document) throws IOException {
+        return WRITER.writeValueAsString(document);
+    }
+
     @Override
     public void print(KubeObject object) throws IOException {
-        String text = WRITER.writeValueAsString(object.tree());
+        String text = text(object.tree());
         if (!list) {
             out.append(text);
         } else {

@@ -1,0 +1,51 @@
+package dev.jangada.operations.installation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.hosts.facts.ControlPlaneSettings;
+import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.kube.model.Json;
+
+/** The variables of Kubespray that a restored cluster depends on, for users whose backups have no inventory. */
+final class KubesprayVariables {
+
+    private KubesprayVariables() {}
+
+    /** Source: Kubespray, roles/kubespray_defaults. */
+    static ObjectNode of(ControlPlaneSettings saved) {
+        ObjectNode variables = Json.object();
+        saved.component(StaticPod.API_SERVER)
+                .ifPresent(
+                        server -> variables.put("kube_version", server.version().replaceFirst("^v", "")));
+        saved.apiServerFlag("service-cluster-ip-range")
+                .ifPresent(ranges -> putRanges(variables, "kube_service_addresses", ranges));
+        saved.component(ControlPlaneSettings.CONTROLLER_MANAGER)
+                .flatMap(manager -> manager.flag("cluster-cidr"))
+                .ifPresent(ranges -> putRanges(variables, "kube_pods_subnet", ranges));
+        JsonNode kubelet = saved.kubelet();
+        if (kubelet.hasNonNull("clusterDomain")) {
+            variables.set("cluster_name", kubelet.get("clusterDomain"));
+        }
+        String dns = kubelet.at("/clusterDNS/0").asText();
+        variables.put("enable_nodelocaldns", dns.startsWith("169.254."));
+        if (dns.startsWith("169.254.")) {
+            variables.put("nodelocaldns_ip", dns);
+        }
+        variables.put(
+                "kube_encrypt_secret_data",
+                saved.apiServerFlag("encryption-provider-config").isPresent());
+        saved.apiServerFlag("service-account-issuer")
+                .ifPresent(issuer ->
+                        variables.putObject("kube_kubeadm_apiserver_extra_args").put("service-account-issuer", issuer));
+        return variables;
+    }
+
+    private static void putRanges(ObjectNode variables, String name, String ranges) {
+        for (String range : ranges.split(",", -1)) {
+            variables.put(name + (range.contains(":") ? "_ipv6" : ""), range);
+            if (range.contains(":")) {
+                variables.put("ipv6_stack", true);
+            }
+        }
+    }
+}
