@@ -5,9 +5,9 @@ public final class Ticks {
 
     private Ticks() {}
 
-    /** A shell loop for a process of that group, which notes the time in a file. */
+    /** A shell loop for a process of that group, which notes the time in a file. It ends when that file exists with the suffix ".end". */
     public static String loop(String file) {
-        return "while sleep 0.02; do cat /proc/uptime >>" + file + "; done";
+        return "while sleep 0.02 && [ ! -e " + file + ".end ]; do cat /proc/uptime >>" + file + "; done";
     }
 
     /** The longest time between two notes in a file of a host, in seconds. */

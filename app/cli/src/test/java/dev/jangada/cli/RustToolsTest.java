@@ -57,7 +57,7 @@ class RustToolsTest {
             assertThat(station.must("jangada backup create --volumes")).contains("paused");
 
             database.query("DROP TABLE orders CASCADE");
-            station.must("jangada volumes restore " + Postgres.CLAIM + " -n shop --yes");
+            station.must("jangada volumes restore " + Postgres.CLAIM + " -n shop --from backup:latest --yes");
             lab.awaitReady("shop", Postgres.POD);
             assertThat(database.orders()).isGreaterThanOrEqualTo(before);
 

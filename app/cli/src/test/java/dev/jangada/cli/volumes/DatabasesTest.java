@@ -239,7 +239,8 @@ final class DatabasesTest {
         assertThat(trial.restore("--namespace-mapping=bank=large"))
                 .contains("jangada volumes load bank/mariadb-0.pod", "jangada volumes load bank/mongodb-0.pod")
                 .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod, bank/mongodb-0.pod");
-        assertThat(trial.succeeds("volumes", "restore", "data-mariadb-0", "-n", BANK, "--dry-run"))
+        assertThat(trial.succeeds(
+                        "volumes", "restore", "data-mariadb-0", "-n", BANK, "--from=backup:latest", "--dry-run"))
                 .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod.");
         assertThat(backups.run("volumes", "load", "bank/mariadb-0.pod", "--yes").err())
                 .containsIgnoringWhitespaces("Other clients are connected");
@@ -317,7 +318,7 @@ final class DatabasesTest {
         ALL.forEach(bank -> lab.exec(
                 BANK,
                 bank.pod(),
-                "setsid sh -c 'echo $$ >/tmp/ticking; %s' </dev/null >/dev/null 2>&1 &"
+                "setsid sh -c '%s' </dev/null >/dev/null 2>&1 &"
                         .formatted(Ticks.loop("/sockets/ticks-" + bank.workload()))));
         try (ChildJvm run = backups.start("backup", "create", "--no-etcd", "--no-hosts", "--volumes")) {
             node.shell("until " + frozen + "; do [ $((tries += 1)) -lt 10000 ]; sleep 0.01; done");
@@ -332,7 +333,8 @@ final class DatabasesTest {
                 + ALL.stream()
                         .map(bank -> Ticks.longestStop(node, "/run/bank/bank/ticks-" + bank.workload()))
                         .toList());
-        ALL.forEach(bank -> lab.exec(BANK, bank.pod(), "kill $(cat /tmp/ticking)"));
+        // PostgreSQL would take a killed orphan for a crash.
+        ALL.forEach(bank -> node.write("/run/bank/bank/ticks-" + bank.workload() + ".end", ""));
         assertThat(field(backup(), "consistency")).containsOnly("paused");
     }
 
@@ -419,6 +421,7 @@ final class DatabasesTest {
                 "-n",
                 "part",
                 "--source-pvc=bank/data-sqlite-0",
+                "--from=backup:latest",
                 "--path=accounts",
                 "--yes");
 

@@ -96,6 +96,8 @@ load() {
   }
   status=$?
   kill "$!"
+  # As the first process of its container, PostgreSQL takes an orphan that a signal has ended for a crash of the server.
+  wait "$!" 2>/dev/null
   exit "$status"
 }
 
