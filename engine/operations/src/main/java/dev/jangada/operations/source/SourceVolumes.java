@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -428,7 +429,7 @@ public record SourceVolumes(
 
     /** The data of every volume, by name. It includes PVCs that had been deleted by then. */
     public SortedMap<VolumeName, VolumeBackup> all() {
-        SortedMap<VolumeName, VolumeBackup> found = catalog.find(asOf);
+        var found = new TreeMap<>(catalog.find(asOf));
         base.ifPresent(backup -> catalog.find(new AsOf.OfBackup(backup)).forEach(found::putIfAbsent));
         return found;
     }
