@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Backs up the volumes to which one Pod writes, or a single other volume. If they keep changing, it pauses the Pod; if that is not possible,
@@ -210,8 +209,10 @@ final class PodCopy {
             return Optional.empty();
         }
         CapturedTree tree = copy.reading().tree();
-        return Stream.concat(tree.changedDatabases().stream(), tree.databaseFiles().stream())
-                .findFirst();
+        // A server gets its method also if another database shares its volume.
+        return tree.changedDatabases().stream()
+                .min(Comparator.comparing(file -> !Database.of(file).hasOwnMethod()))
+                .or(() -> tree.databaseFiles().stream().findFirst());
     }
 
     private static Optional<Database> database(VolumeCopy copy) {
