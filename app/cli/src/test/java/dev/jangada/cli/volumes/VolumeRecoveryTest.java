@@ -69,7 +69,8 @@ final class VolumeRecoveryTest {
 
             assertThat(trial.backup()).hasEntrySatisfying(Postgres.CLAIM, live -> {
                 assertThat(live.path("consistency").asText()).isEqualTo("live");
-                assertThat(live.path("warnings").toString()).contains("PostgreSQL", "k8up.io/backupcommand");
+                assertThat(live.path("database").asText()).isEqualTo("PostgreSQL");
+                assertThat(live.path("warnings").toString()).contains("setup --protect-databases");
             });
 
             trial.annotateDatabase("k8up.io/backupcommand=pg_dump");
