@@ -266,7 +266,7 @@ final class JobsOnHostTest {
         lab.awaitReady("image", "files");
         assertThat(lab.exec("image", "files", CHECKSUMS)).isEqualTo(files);
 
-        user.backup();
+        user.succeeds("backup", "create");
         assertThat(user.run("backup", "status").stdout())
                 .containsIgnoringWhitespaces("The last backup of the volumes took the slow way");
         user.credentials("jobs", "job", JOB_SECRET);
@@ -283,11 +283,11 @@ final class JobsOnHostTest {
                         new KubeconfigContext(Optional.of(lab.cluster().kubeconfig()), Optional.empty(), "live"));
                 var jobs = new NodeJobs(new VolumeApi(live), options, Optional.empty(), state, warnings::add)) {
             ConnectedHost node = jobs.connect("node2");
-            assertThat(node.output("echo", "first")).isEqualTo("first");
+            assertThat(node.output("sh", "-c", "echo first")).isEqualTo("first");
 
             lab.kubectl("delete", "pods", "-n", "kube-system", "-l", "jangada.dev/job", "--grace-period=1");
 
-            assertThat(node.output("echo", "second")).isEqualTo("second");
+            assertThat(node.output("sh", "-c", "echo second")).isEqualTo("second");
         }
         assertThat(warnings).singleElement().asString().contains("The Job on node node2 was interrupted");
         assertThat(jobs()).isEmpty();
