@@ -267,11 +267,11 @@ final class JobsOnHostTest {
         assertThat(lab.exec("image", "files", CHECKSUMS)).isEqualTo(files);
 
         user.succeeds("backup", "create");
-        assertThat(user.run("backup", "status").stdout())
+        assertThat(user.run("status", "--timeout=120s").stdout())
                 .containsIgnoringWhitespaces("The last backup of the volumes took the slow way");
         user.credentials("jobs", "job", JOB_SECRET);
         user.backup();
-        assertThat(user.run("backup", "status").stdout()).doesNotContain("slow way");
+        assertThat(user.run("status", "--timeout=120s").stdout()).doesNotContain("slow way");
     }
 
     @Test

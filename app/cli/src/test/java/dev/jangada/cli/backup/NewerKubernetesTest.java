@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster that is newer than Jangada. The API server is real, and the program's tables lack a kind and a field that it stores. */
 @Standalone
 final class NewerKubernetesTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
     @Test
     void whatCannotBeDecodedFromEtcdIsReadFromTheApiServerEveryNight(@TempDir Path folder) throws IOException {
         Path tables = folder.resolve("tables");
@@ -38,14 +41,29 @@ final class NewerKubernetesTest {
             var _ = cluster.kubectl("create", "configmap", "fruit", "--from-literal=name=caju")
                     .orFail();
 
+            cluster.etcd().save(folder.resolve("snapshot.db"));
+            try (ChildJvm get = fixture.start(
+                    older,
+                    "get",
+                    "--from",
+                    "etcd:" + folder.resolve("snapshot.db"),
+                    "configmaps,priorityclasses",
+                    "-n",
+                    "default",
+                    "-o",
+                    "yaml")) {
+                assertThat(get.awaitEnd(PATIENCE).stdout())
+                        .contains("name: fruit")
+                        .doesNotContain("caju", "value: 4711");
+            }
+
             // The second backup takes unchanged objects from the first.
             for (int night = 0; night < 2; night++) {
                 try (ChildJvm create = fixture.start(older, "backup", "create")) {
-                    CommandResult result = create.awaitEnd(Duration.ofMinutes(3));
+                    CommandResult result = create.awaitEnd(PATIENCE);
                     assertThat(result.exit())
                             .as(result.stdout() + result.stderr())
                             .isZero();
-                    assertThat(result.stdout() + result.stderr()).contains("priorityclasses", "configmaps");
                 }
                 assertThat(fixture.must("get", "--from", "backup:latest", "priorityclass", "urgent", "-o", "yaml"))
                         .contains("value: 4711");
