@@ -72,7 +72,7 @@ public final class NewMachines implements AutoCloseable {
         kubeadm.install(Map.of(launcher.nodes().getFirst(), hosts().getFirst()), "");
     }
 
-    /** Stands in for kube-proxy on a host: the address of the Service {@code kubernetes} leads to the control plane. */
+    /** A stand-in for kube-proxy: forwards the address of the Service {@code kubernetes} to the control plane. */
     public void fakeKubeProxy(SystemdHost host, String serviceAddress) {
         var _ = host.shell(
                 "ip address add %s dev lo; systemd-run --socket-property=ListenStream=%1$s:443 /usr/lib/systemd/systemd-socket-proxyd %s:6443"

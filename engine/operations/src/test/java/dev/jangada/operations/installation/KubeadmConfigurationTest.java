@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What kubeadm is told. {@code NewHostsTest} gives it to the real one. */
+/** The generated kubeadm configuration. {@code NewHostsTest} installs hosts with it. */
 final class KubeadmConfigurationTest {
     /** Edited by hand after the installation, and upgraded. */
     private static final String API_SERVER = """

@@ -1,4 +1,4 @@
-/** Tests what installers are told, without hosts. */
+/** Tests the generated configuration of the installers, without hosts. */
 @NullMarked
 package dev.jangada.operations.installation;
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record NewAddresses(Map<String, String> moved, Waiting waiting) {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration UPDATE_TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * Updates the ConfigMaps. A failure does not fail the recovery, because etcd is recovered anyway.
@@ -33,7 +33,7 @@ public record NewAddresses(Map<String, String> moved, Waiting waiting) {
     public Optional<Check> update(ConnectedHost root) {
         return waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_ADDRESSES),
-                TIMEOUT,
+                UPDATE_TIMEOUT,
                 () -> Optional.of(
                         update(ApiServer.of(root), ControlPlaneSettings.on(root).endpoint())),
                 last -> Optional.of(

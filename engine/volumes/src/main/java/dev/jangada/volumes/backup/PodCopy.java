@@ -209,7 +209,7 @@ final class PodCopy {
             return Optional.empty();
         }
         CapturedTree tree = copy.reading().tree();
-        // A server gets its method also if another database shares its volume.
+        // Prefers a server, so that it is dumped even if another database shares its volume.
         return tree.changedDatabases().stream()
                 .min(Comparator.comparing(file -> !Database.of(file).hasOwnMethod()))
                 .or(() -> tree.databaseFiles().stream().findFirst());

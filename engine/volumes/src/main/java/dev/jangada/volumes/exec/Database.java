@@ -8,6 +8,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.OnOff;
 import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ public record Database(DatabaseKind kind, String command) {
     /** Whether the user accepts live copies of the database in a PVC. */
     public static boolean acceptsLive(KubeObject claim, List<KubeObject> users) {
         return Stream.concat(Stream.of(claim), users.stream())
-                .map(object -> UserText.trimmed(annotation(object.tree(), ACCEPT_ANNOTATION)))
+                .map(object -> UserText.trimmed(VolumeApi.annotation(object.tree(), ACCEPT_ANNOTATION)))
                 .anyMatch(value -> OnOff.parse(value).orElse(false));
     }
 
@@ -100,7 +101,7 @@ public record Database(DatabaseKind kind, String command) {
             List<DatabaseFile> all, List<DatabaseFile> changed, List<KubeObject> users) {
         Predicate<DatabaseFile> isNamed = file -> file.kind() == DatabaseKind.SQLITE
                 && users.stream()
-                        .anyMatch(pod -> annotation(pod.tree(), DatabaseDump.COMMAND_ANNOTATION)
+                        .anyMatch(pod -> VolumeApi.annotation(pod.tree(), DatabaseDump.COMMAND_ANNOTATION)
                                 .contains(file.prefix().replaceFirst(".*/", "")));
         return changed.stream()
                 .filter(file -> file.kind() == DatabaseKind.SQLITE
@@ -110,13 +111,9 @@ public record Database(DatabaseKind kind, String command) {
                 .findFirst();
     }
 
-    private static String annotation(JsonNode object, String name) {
-        return object.at("/metadata/annotations").path(name).asText();
-    }
-
     /** The containers of a Pod, beginning with the one that most likely runs it. */
     public Stream<JsonNode> containers(JsonNode pod) {
-        String preferred = annotation(pod, "kubectl.kubernetes.io/default-container");
+        String preferred = VolumeApi.annotation(pod, "kubectl.kubernetes.io/default-container");
         return pod.at("/spec/containers")
                 .valueStream()
                 .sorted(Comparator.comparing((JsonNode container) ->
