@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.http.ConnectionClosedException;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.hc.core5.http2.H2CorruptFrameException;
 import org.apache.hc.core5.http2.config.H2Param;
 import org.apache.hc.core5.http2.config.H2Setting;
 import org.apache.hc.core5.http2.frame.DefaultFrameFactory;
@@ -197,7 +198,8 @@ final class Http2Connection implements AutoCloseable {
             if (frame != null) {
                 return frame;
             }
-        } catch (ConnectionClosedException _) {
+        } catch (ConnectionClosedException | H2CorruptFrameException _) {
+            // The library throws the second if the connection ends within a frame.
             // The library's exception for the end of the stream.
         }
         throw new EOFException("the connection was closed");
