@@ -12,7 +12,7 @@ final class Launcher {
     /** The variable that must have the class path of the benchmarks. */
     static final String CLASS_PATH = "BENCH_CLASSPATH";
 
-    private static final String LAUNCHED = "\"$classpath\" dev.jangada.cli.Main";
+    private static final String LAUNCHED = "\"$classpath\" $main";
 
     private Launcher() {}
 
