@@ -272,7 +272,10 @@ final class DisturbedBackupTest {
 
     @Test
     void warnsAboutAFailedSnapshotALiveDatabaseAndAnEmptiedVolume() {
-        app("db", "local-path", "echo 15 >PG_VERSION");
+        app(
+                "db",
+                "local-path",
+                "echo 15 >PG_VERSION; (n=1000; while usleep 5000; do n=$((n+1)); echo $n 1<>n; done) >/dev/null 2>&1 &");
         app("media", "fake-csi", "echo a >file");
         lab.kubectl("create", "quota", "claims", "-n", SHOP, "--hard=persistentvolumeclaims=2");
 
