@@ -21,7 +21,8 @@ public final class CredentialsFile {
 
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern LINE = Pattern.compile("(?:export\\s+)?([A-Za-z_]\\w*)\\s*=([^\\x00]*)");
-    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1");
+    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1(?:\\s+#.*)?");
+    private static final Pattern COMMENT = Pattern.compile("\\s#");
 
     private CredentialsFile() {}
 
@@ -54,6 +55,6 @@ public final class CredentialsFile {
 
     private static String unquoted(String value) {
         Matcher quoted = QUOTED.matcher(value);
-        return quoted.matches() ? quoted.group(2) : value;
+        return quoted.matches() ? quoted.group(2) : UserText.trimmed(COMMENT.split(value, 2)[0]);
     }
 }

@@ -27,6 +27,12 @@ class CredentialsFileTest {
     }
 
     @Test
+    void aCommentIsNoPartOfTheValue() throws IOException {
+        Path file = Files.writeString(folder.resolve("env"), "A=tester  # checked\nB=\"x # y\" # quoted\nC=a#b\n");
+        assertThat(CredentialsFile.read(file)).isEqualTo(Map.of("A", "tester", "B", "x # y", "C", "a#b"));
+    }
+
+    @Test
     void aWrongLineIsNamedAndNotQuoted() throws IOException {
         Path file = Files.writeString(folder.resolve("env"), "A=1\ntop/secret\n");
         assertThatThrownBy(() -> CredentialsFile.read(file))
