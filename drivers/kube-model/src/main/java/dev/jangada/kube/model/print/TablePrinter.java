@@ -23,7 +23,7 @@ public final class TablePrinter implements ObjectPrinter {
     private static final int MEASURED = 500;
     private static final int GAP = 3;
     private static final Pattern LINE_END = Pattern.compile("[\\f\\n\\r]");
-    static final Pattern CONTROLS = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]+");
+    static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Cf}]+");
 
     private final Writer out;
     private final Options options;
@@ -155,7 +155,9 @@ public final class TablePrinter implements ObjectPrinter {
     private static String oneLine(String text) {
         Matcher end = LINE_END.matcher(text);
         String line = end.find() ? text.substring(0, end.start()) + "..." : text;
-        return line.codePoints().anyMatch(Character::isISOControl)
+        return line.codePoints()
+                        .anyMatch(
+                                point -> Character.isISOControl(point) || Character.getType(point) == Character.FORMAT)
                 ? CONTROLS.matcher(line).replaceAll(" ")
                 : line;
     }

@@ -1,5 +1,7 @@
 package dev.jangada.kube.model.yaml;
 
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -16,6 +18,9 @@ final class YamlCharacters extends StreamReader {
 
     /** The state at the beginning of a line. */
     private static final int NOTHING = -1;
+
+    /** Far above the 1.5 MiB that etcd stores of an object, and far below what would exhaust the heap. */
+    static final int MAX_VALUE_MEGABYTES = 32;
 
     private static final int WORD = 'w';
 
@@ -39,6 +44,11 @@ final class YamlCharacters extends StreamReader {
     /** The line, from 1, of the first character that YAML does not allow; 0 if there was none. */
     int unprintableLine() {
         return lines.unprintable;
+    }
+
+    /** States that the parser has used what it has read. */
+    void valueEnded() {
+        lines.pending = 0;
     }
 
     @Override
@@ -74,10 +84,11 @@ final class YamlCharacters extends StreamReader {
         return super.prefixForward(length);
     }
 
-    /** Finds the line of a character that SnakeYAML rejects without a position. */
+    /** Finds the line of a character that SnakeYAML rejects without a position, and limits what it reads for one value. */
     private static final class Lines extends FilterReader {
         private int line = 1;
         private int unprintable;
+        private int pending;
 
         Lines(Reader text) {
             super(text);
@@ -86,6 +97,10 @@ final class YamlCharacters extends StreamReader {
         @Override
         public int read(char[] buffer, int offset, int length) throws IOException {
             int count = super.read(buffer, offset, length);
+            pending += count;
+            if (pending > MAX_VALUE_MEGABYTES << 20) {
+                throw new Problem(ExitCode.USAGE, YamlMessage.VALUE_TOO_LONG, line, MAX_VALUE_MEGABYTES);
+            }
             for (int i = offset; i < offset + count; i++) {
                 char c = buffer[i];
                 if (c == '\n') {

@@ -18,4 +18,5 @@ enum YamlMessage implements Message {
     TOO_MANY_ALIASES,
     TOO_DEEP,
     SEVERAL_DOCUMENTS,
+    VALUE_TOO_LONG
 }

@@ -146,6 +146,7 @@ final class YamlToJson {
 
     private Event take() {
         try {
+            text.valueEnded();
             return parser.getEvent();
         } catch (YAMLException e) {
             throw notYaml(e);

@@ -142,7 +142,7 @@ class TablePrinterTest {
         printer.begin(builtIn("StorageClass"), Optional.empty());
         printer.end();
         printer.begin(builtIn("ServiceAccount"), Optional.empty());
-        printer.print(object("ServiceAccount", "metadata: {name: \"e\\u001b[31m\", namespace: shop}"));
+        printer.print(object("ServiceAccount", "metadata: {name: \"e\\u202e\\u001b[31m\", namespace: shop}"));
         printer.end();
         assertThat(out).hasToString("""
                 NAMESPACE   NAME               DATA   AGE         LABELS

@@ -124,6 +124,13 @@ class KubeYamlTest {
     }
 
     @Test
+    void refusesAHugeValue() {
+        assertThatThrownBy(() -> KubeYaml.read("a: 1\nb: " + "word ".repeat(7 << 20)))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("line 2 is longer than 32 MiB");
+    }
+
+    @Test
     void passesOverDocumentsWithoutContent() {
         assertThat(KubeYaml.read("---\n# nothing\n---\na: 1\n---\n")).hasToString("{\"a\":1}");
         assertThat(KubeYaml.read("# nothing\n")).hasToString("null");
