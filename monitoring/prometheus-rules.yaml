@@ -15,7 +15,7 @@ groups:
         annotations:
           summary: '{{ $labels.cluster }} has no recent good backup'
           description: >-
-            {{ if gt $value 1e9 }}There is no complete backup at all.{{ else }}The newest complete backup was made
+            {{ if gt $value 1e9 }}No backup has all objects.{{ else }}The latest backup was made
             {{ $value | humanizeDuration }} ago.{{ end }}
             See why with "jangada schedule status", and make one with "jangada backup create".
 

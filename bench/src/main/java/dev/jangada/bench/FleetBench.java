@@ -112,7 +112,8 @@ final class FleetBench {
                         Optional.of(time.plus(Duration.ofDays(300))),
                         hasRecorder(cluster),
                         /* verdict= */ Optional.empty(),
-                        /* incident= */ Optional.empty())
+                        /* incident= */ Optional.empty(),
+                        Optional.empty())
                 .json();
         if (kind != MISSING) {
             StatusFile.save(backend, StatusDocument.FILE, kind == DAMAGED ? json.substring(0, 80) : json, KEY);

@@ -51,6 +51,9 @@ class TermsTest {
         {"\\bpods( \\w+){0,3} moves? away\\b", "drain"},
         {"\\bfor good\\b", "permanently"},
         {"no way to the internet", "no internet access"},
+        {"\\blimited backups?\\b", "backup of selected objects"},
+        {"\\b(newest|last) complete backup\\b", "newest backup with all objects"},
+        {"\\b(volume|PVC|kind)s? (is|are|as|becomes?) (a )?gaps?\\b", "was not backed up, could not be read"},
     };
 
     private static final String[][] PORTUGUESE = {
@@ -76,6 +79,9 @@ class TermsTest {
         {"\\bpastas?\\b", "diretório"},
         {"\\bperd\\p{L}+ (a|da) maioria\\b", "quórum"},
         {"caminho para a internet", "acesso à internet"},
+        {"\\b(o|os|do|dos|no|nos|um|ao|pelo) PVCs?\\b", "a PVC"},
+        {"\\bbackups? limitados?\\b", "backup de objetos selecionados"},
+        {"último backup completo|backup completo mais recente", "backup mais recente com todos os objetos"},
     };
 
     @ParameterizedTest

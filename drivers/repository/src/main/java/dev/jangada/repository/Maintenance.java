@@ -80,7 +80,7 @@ record Maintenance(
      * Removes snapshots. If the disk is too full for a lock file, one snapshot is removed without a lock first. That is
      * safe because its data stays until the next prune.
      */
-    Optional<Problem> forget(Collection<Id> snapshots, Collection<Id> staying) {
+    Optional<Problem> forget(Collection<Id> snapshots, Collection<Id> staying, Runnable check) {
         var left = new ArrayDeque<>(snapshots);
         while (true) {
             try {
@@ -88,6 +88,7 @@ record Maintenance(
                 try (lock) {
                     lock.ensureHeld();
                     Set<Id> existing = requireAll(staying);
+                    check.run();
                     if (!left.isEmpty()) {
                         record.tidy(existing, false);
                     }
@@ -100,6 +101,7 @@ record Maintenance(
                     throw e;
                 }
                 requireAll(staying);
+                check.run();
                 Id first = left.remove();
                 record.remove(List.of(first), () -> forget(first));
             }

@@ -660,8 +660,17 @@ public final class Repository implements AutoCloseable {
      *     {@link #forget(Collection)}; then nothing was changed
      */
     public Optional<Problem> forget(Collection<Id> snapshots, Collection<Id> staying) {
+        return forget(snapshots, staying, () -> {});
+    }
+
+    /**
+     * Removes snapshots, as {@link #forget(Collection, Collection)}.
+     *
+     * @param check runs under the lock; if it throws, nothing is removed
+     */
+    public Optional<Problem> forget(Collection<Id> snapshots, Collection<Id> staying, Runnable check) {
         requireSame();
-        return maintenance.forget(snapshots, staying);
+        return maintenance.forget(snapshots, staying, check);
     }
 
     /**

@@ -6,12 +6,15 @@ import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.retention.HeldBackups;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -75,9 +78,20 @@ public final class BackupForgetter {
                 .toList();
         var held = new HashMap<String, List<KeepReason>>();
         if (!policy.isEmpty()) {
+            EvidenceIndex evidence = evidence(snapshots, now);
             Backups.among(snapshots, cluster).stream()
                     .collect(Collectors.groupingBy(Backup::cluster))
-                    .forEach((name, named) -> held.putAll(holdsOf.apply(name).among(named)));
+                    .forEach((name, named) -> {
+                        HeldBackups holds = holdsOf.apply(name);
+                        held.putAll(holds.among(named));
+                        Instant certainly = holds.holds().clock().certainly(now);
+                        named.forEach(backup -> evidence.pin(backup, certainly)
+                                .ifPresent(pin -> held.merge(
+                                        backup.id().toString(),
+                                        List.of(new KeepReason.Pinned(pin)),
+                                        (others, own) -> Stream.concat(own.stream(), others.stream())
+                                                .toList())));
+                    });
         }
         return retention.plan(
                 policy,
@@ -108,6 +122,7 @@ public final class BackupForgetter {
     public RetentionPlan plan(Collection<Backup> named, boolean evenTheLast, Instant now) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
         if (!evenTheLast) {
+            requireNotPinned(snapshots, named.stream().map(Backup::id).collect(Collectors.toSet()), now);
             named.stream()
                     .map(Backup::cluster)
                     .distinct()
@@ -126,6 +141,23 @@ public final class BackupForgetter {
                         named.stream().map(backup -> backup.id().toString()).collect(Collectors.toSet()),
                         evenTheLast,
                         bases);
+    }
+
+    private static EvidenceIndex evidence(Map<Id, Snapshot> snapshots, Instant now) {
+        return new EvidenceIndex(EvidenceStore.list(snapshots, Optional.empty()), TrustedTime.at(now));
+    }
+
+    private static void requireNotPinned(Map<Id, Snapshot> snapshots, Set<Id> removed, Instant now) {
+        EvidenceIndex evidence = evidence(snapshots, now);
+        for (Backup backup : Backups.among(snapshots, Optional.empty())) {
+            if (removed.contains(backup.id())
+                    && evidence.pin(backup, now).filter(Pin::isExplicit).isPresent()) {
+                throw new Problem(
+                        ExitCode.REFUSED,
+                        BackupMessage.PINNED_STAYS,
+                        backup.id().brief());
+            }
+        }
     }
 
     private Retention retention(
@@ -167,6 +199,21 @@ public final class BackupForgetter {
      * @throws Problem if the repository is locked, or does not allow files to be deleted
      */
     public Optional<Problem> execute(RetentionPlan plan) {
+        return execute(plan, false, repository.clock().instant());
+    }
+
+    /**
+     * Executes a plan, as {@link #execute(RetentionPlan)}.
+     *
+     * @param evenPinned whether pinned backups may be removed; otherwise, a pin that was added after the plan stops everything
+     * @param now the time of the plan
+     */
+    public Optional<Problem> execute(RetentionPlan plan, boolean evenPinned, Instant now) {
+        Runnable check = () -> {
+            if (!evenPinned && !plan.removed().isEmpty()) {
+                requireNotPinned(repository.snapshots().all((_, _) -> {}), plan.removedIds(), now);
+            }
+        };
         List<Id> ids = plan.snapshotsToRemove().stream().map(Id::parse).toList();
         List<Id> staying = Stream.concat(
                         plan.kept().stream().map(kept -> Id.parse(kept.backup().id())),
@@ -174,7 +221,7 @@ public final class BackupForgetter {
                 .toList();
         var locks = new ArrayList<Problem>();
         if (!ids.isEmpty()) {
-            repository.forget(ids, staying).ifPresent(locks::add);
+            repository.forget(ids, staying, check).ifPresent(locks::add);
         }
         plan.changes().forEach(log -> log.applyCuts(repository).ifPresent(locks::add));
         return locks.stream().findFirst();

@@ -14,6 +14,7 @@ import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EncryptedValues;
 import dev.jangada.backup.format.IdPrefix;
+import dev.jangada.backup.format.TagName;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.holds.Circumstances;
@@ -193,8 +194,8 @@ public final class Backups {
     /**
      * Finds a backup by its id or by {@code latest}.
      *
-     * @param text an id or original id, a prefix of one, or {@code latest}, see {@link Backup#latest}
-     * @param cluster whose {@code latest}; of all clusters if empty. An id may belong to any cluster
+     * @param text an id or original id, a prefix of one, a {@link TagName tag}, or {@code latest}, see {@link Backup#latest}
+     * @param cluster whose {@code latest} or tag; of all clusters if empty. An id may belong to any cluster
      * @param warn called with each reason why {@code latest} may be the wrong backup
      * @throws Problem if there is none, or more than one
      */
@@ -214,7 +215,18 @@ public final class Backups {
             LatestBackup.warnOfHolds(latest, backups, warn);
             return latest;
         }
-        List<Backup> found = new IdPrefix(text).among(list(Optional.empty()));
+        List<Backup> all = list(Optional.empty());
+        List<Backup> found = new IdPrefix(text).among(all);
+        List<Backup> tagged = new TagName(text)
+                .among(all).stream()
+                        .filter(backup -> cluster.map(backup.cluster()::equals).orElse(true))
+                        .toList();
+        if (!tagged.isEmpty() && tagged.containsAll(found)) {
+            return newestTagged(text, tagged, warn);
+        }
+        if (!tagged.isEmpty()) {
+            throw new Problem(ExitCode.USAGE, BackupMessage.TAG_OR_ID, text);
+        }
         if (found.size() == 1) {
             return found.getFirst();
         }
@@ -223,6 +235,27 @@ public final class Backups {
                 found.isEmpty() ? BackupMessage.BACKUP_NOT_FOUND : BackupMessage.BACKUP_AMBIGUOUS,
                 repository.location(),
                 text);
+    }
+
+    private static Backup newestTagged(String tag, List<Backup> tagged, Consumer<Problem> warn) {
+        List<String> clusters =
+                tagged.stream().map(Backup::cluster).distinct().sorted().toList();
+        if (clusters.size() > 1) {
+            throw new Problem(ExitCode.USAGE, BackupMessage.TAG_OF_CLUSTERS, tag, String.join(", ", clusters));
+        }
+        // A second attempt that failed must not take the name of the first.
+        Backup newest =
+                tagged.reversed().stream().filter(Backup::complete).findFirst().orElse(tagged.getLast());
+        if (tagged.size() > 1) {
+            warn.accept(new Problem(
+                    ExitCode.DONE,
+                    BackupMessage.TAG_REPEATED,
+                    tag,
+                    tagged.size(),
+                    newest.id().brief(),
+                    newest.time()));
+        }
+        return newest;
     }
 
     /** Finds a backup by its id or by {@code latest}, without warnings. */

@@ -127,7 +127,7 @@ final class EncryptedBackupTest {
             assertThat(created.manifest().gaps()).extracting(gap -> gap.name()).containsExactly("secrets");
             assertThatThrownBy(() -> backups.find("latest", Optional.of(Shore.CLUSTER)))
                     .isInstanceOf(Problem.class)
-                    .hasMessageContaining("is complete");
+                    .hasMessageContaining("has all objects");
             try (BackupSource source =
                     backups.open(backups.find(created.backup().id().brief(), Optional.empty()))) {
                 ResourceKind secrets = source.kinds().find("secrets").getFirst();

@@ -116,7 +116,7 @@ class MisdatedBackupsTest {
                         forgetting.plan(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1), Optional.empty(), behind)))
                 .isEmpty();
         assertThatThrownBy(() -> forgetting.plan(List.of(newest), false, behind))
-                .hasMessageContaining("newest complete backup");
+                .hasMessageContaining("that has all objects");
         assertThat(removed(forgetting.plan(List.of(older), false, behind))).hasSize(1);
     }
 

@@ -186,7 +186,11 @@ public final class Drill implements AutoCloseable {
         }
         results.addAll(check.results());
         if (counts.equal() == 0 && fault.isEmpty()) {
-            throw new Problem(ExitCode.FAILED, DrillMessage.NOTHING_RESTORED, request.sourceName());
+            // A new cluster has only what Kubernetes creates itself. In any other backup, that is suspect.
+            if (!request.backup().complete() || request.backup().holds() != Backup.Holds.ALL) {
+                throw new Problem(ExitCode.FAILED, DrillMessage.NOTHING_RESTORED, request.sourceName());
+            }
+            results.add(CheckResult.notChecked(Check.OBJECTS, DrillMessage.CLUSTER_IS_EMPTY));
         }
         otherVersion.ifPresent(version ->
                 results.add(CheckResult.notChecked(Check.API_SERVER, DrillMessage.VERSION_NOT_TESTED, version)));

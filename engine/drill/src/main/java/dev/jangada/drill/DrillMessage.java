@@ -25,5 +25,6 @@ public enum DrillMessage implements Message {
     OBJECTS_READ,
     NO_RECOVERY,
     NO_ADMISSION,
-    NOTHING_RESTORED
+    NOTHING_RESTORED,
+    CLUSTER_IS_EMPTY
 }

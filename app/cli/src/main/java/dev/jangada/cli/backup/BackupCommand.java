@@ -25,6 +25,8 @@ public final class BackupCommand extends CommandGroup {
                 .put("incidents", () -> new IncidentsCommand(jangada))
                 .put("verify", () -> new BackupVerifyCommand(jangada))
                 .put("drill", () -> new DrillCommand(jangada))
+                .put("pin", () -> new BackupPinCommand(jangada))
+                .put("unpin", () -> new BackupUnpinCommand(jangada))
                 .put("forget", () -> new BackupForgetCommand(jangada))
                 .put("prune", () -> new BackupPruneCommand(jangada))
                 .put("copy", () -> new BackupCopyCommand(jangada))

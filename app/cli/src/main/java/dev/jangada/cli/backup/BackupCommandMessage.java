@@ -126,7 +126,17 @@ enum BackupCommandMessage implements Message {
     TOKEN_OPENS,
     TOKEN_UNKNOWN,
     TOKEN_USELESS,
-    EXPORTED_SNAPSHOT;
+    EXPORTED_SNAPSHOT,
+    PINNED,
+    KEPT_UNTIL,
+    KEPT_UNTIL_UNPINNED,
+    UNPINNED,
+    NOT_PINNED,
+    FACT_PINNED,
+    IS_PINNED,
+    IS_PINNED_UNTIL,
+    CREATED_PINNED,
+    NO_BACKUPS_TAGGED;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

@@ -5,10 +5,12 @@ import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.HostAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.DryRunOption;
+import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.ListItemConverter;
@@ -87,6 +89,9 @@ final class BackupCreateCommand implements Callable<Integer> {
             descriptionKey = "backup.create.tag")
     private List<String> tags = new ArrayList<>();
 
+    @Option(names = "--keep-for", paramLabel = "DURATION", descriptionKey = "backup.create.keep-for")
+    private @Nullable String keepFor;
+
     @Mixin
     private OutputOption output;
 
@@ -103,7 +108,8 @@ final class BackupCreateCommand implements Callable<Integer> {
         Cluster cluster = use.cluster(jangada).withEtcd(etcdOptions.overrides());
         var request = new CreateBackup.Request(inputs(), tags, newCluster, false)
                 .withVolumes(volumes())
-                .withAccepted(accepted);
+                .withAccepted(accepted)
+                .withKeepFor(Optional.ofNullable(keepFor).map(text -> DurationText.parse("--keep-for", text)));
         boolean withVolumes = request.includesVolumes(cluster);
         Terminal terminal = jangada.terminal();
         ObjectNode json = Json.object();
@@ -132,7 +138,7 @@ final class BackupCreateCommand implements Callable<Integer> {
             if (!result.isWhole()) {
                 return ExitCode.INCOMPLETE.code();
             }
-            if (!output.isJson() && !terminal.isQuiet()) {
+            if (!output.isJson() && !terminal.isQuiet() && !terminal.isStep()) {
                 terminal.say(
                         BackupCommandMessage.CREATED_NEXT, use.followUp(jangada, "jangada", "backup", "verify", id));
             }
@@ -268,6 +274,12 @@ final class BackupCreateCommand implements Callable<Integer> {
             facts.add(BackupCommandMessage.FACT_NOT_COVERED, notCovered);
         }
         facts.print();
+        Pin.initial(created.backup())
+                .flatMap(Pin::until)
+                .ifPresent(end -> terminal.say(
+                        BackupCommandMessage.CREATED_PINNED,
+                        end,
+                        use.followUp(jangada, "jangada", "backup", "pin", id)));
     }
 
     /** The options for the connection to the cluster's etcd. */

@@ -3,6 +3,7 @@ package dev.jangada.cli.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.changes.ChangesMessage;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -203,6 +204,11 @@ final class BackupForgetCommand implements Callable<Integer> {
     private String line(RetentionCandidate backup) {
         String line = backup.id().substring(0, ID) + "  "
                 + TimeFormat.text(backup.time().toInstant()) + "  " + Terminal.printable(backup.cluster());
+        String tags = backup.tags().stream()
+                .filter(tag -> !Backup.isOwn(tag))
+                .sorted()
+                .collect(Collectors.joining(","));
+        line += tags.isEmpty() ? "" : "  " + Terminal.printable(tags);
         return backup.isPart() ? line + "  " + jangada.terminal().text(BackupCommandMessage.HOLDS_PART) : line;
     }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.source.SelectionArguments;
+import java.util.Optional;
 
 /** Backups as JSON. */
 final class BackupJson {
@@ -29,6 +31,11 @@ final class BackupJson {
         return json;
     }
 
+    static void addPin(ObjectNode json, Optional<Pin> pin) {
+        json.put("pinned", pin.isPresent());
+        pin.flatMap(Pin::until).ifPresent(end -> json.put("pinnedUntil", end.toString()));
+    }
+
     static ObjectNode document() {
         return Json.object().put("formatVersion", FORMAT);
     }
@@ -36,6 +43,7 @@ final class BackupJson {
     static ObjectNode created(CreatedBackup created) {
         ObjectNode json = document();
         json.setAll(of(created.backup()));
+        addPin(json, Pin.initial(created.backup()));
         BackupManifest manifest = created.manifest();
         SelectionArguments.of(manifest.selection()).forEach(json.putArray("selection")::add);
         json.put("objects", manifest.objects()).put("bytes", manifest.bytes());

@@ -6,6 +6,8 @@ import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.format.TagName;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -27,10 +29,13 @@ import java.io.IOException;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,6 +51,9 @@ final class BackupListCommand implements Callable<Integer> {
 
     @Option(names = "--all-clusters", descriptionKey = "backup.all-clusters")
     private boolean allClusters;
+
+    @Option(names = "--tag", paramLabel = "TAG", descriptionKey = "backup.list.tag")
+    private @Nullable String tag;
 
     @Option(names = "--wide", descriptionKey = "backup.list.wide")
     private boolean wide;
@@ -71,6 +79,8 @@ final class BackupListCommand implements Callable<Integer> {
                 json(backups, listing);
             } else if (listing.backups().isEmpty()) {
                 printNone(jangada, use, repository.location(), whose, listing.clusters());
+            } else if (shown(listing).isEmpty()) {
+                terminal.note(BackupCommandMessage.NO_BACKUPS_TAGGED, tag);
             } else {
                 text(backups, listing);
             }
@@ -78,8 +88,12 @@ final class BackupListCommand implements Callable<Integer> {
         return 0;
     }
 
+    private List<Backup> shown(BackupListing listing) {
+        return tag == null ? listing.backups() : new TagName(tag).among(listing.backups());
+    }
+
     private void text(BrowseRepository backups, BackupListing listing) {
-        List<Backup> found = listing.backups();
+        List<Backup> found = shown(listing);
         Terminal terminal = jangada.terminal();
         // Most repositories have no partial backups, and need no column for them.
         boolean some = found.stream().anyMatch(backup -> backup.holds() != Backup.Holds.ALL);
@@ -140,6 +154,14 @@ final class BackupListCommand implements Callable<Integer> {
         terminal.print(table);
     }
 
+    private static String pinned(Terminal terminal, Pin pin) {
+        return pin.until()
+                .map(end -> terminal.text(
+                        BackupCommandMessage.IS_PINNED_UNTIL,
+                        LocalDate.ofInstant(end, ZoneId.systemDefault()).toString()))
+                .orElseGet(() -> terminal.text(BackupCommandMessage.IS_PINNED));
+    }
+
     private static void add(List<String> head, Terminal terminal, BackupCommandMessage... words) {
         for (BackupCommandMessage word : words) {
             head.add(terminal.text(word));
@@ -157,7 +179,7 @@ final class BackupListCommand implements Callable<Integer> {
         if (allClusters) {
             row.add(backup.cluster());
         }
-        row.add(completeness(terminal, backup, listing.condition(backup)));
+        row.add(completeness(terminal, listing.condition(backup)));
         if (some) {
             row.add(terminal.text(BackupCommandMessage.of(backup.holds())));
         }
@@ -178,7 +200,11 @@ final class BackupListCommand implements Callable<Integer> {
                             : terminal.text(VolumeDataMessage.RUN_INCOMPLETE, run.volumes()))
                     .orElse("-"));
         }
-        row.add(String.join(",", backup.tags()));
+        row.add((String.join(",", backup.tags())
+                        + listing.pin(backup)
+                                .map(pin -> " (" + pinned(terminal, pin) + ")")
+                                .orElse(""))
+                .strip());
         if (wide) {
             try {
                 BackupManifest manifest = backups.manifest(backup);
@@ -197,11 +223,8 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     /** A complete backup can be {@code latest}, but it is only partial if it lacks a configured part or volumes. */
-    static String completeness(Terminal terminal, Backup backup, BackupCondition condition) {
-        if (condition.flaws().isEmpty()) {
-            return terminal.text(BackupCommandMessage.YES);
-        }
-        return terminal.text(backup.complete() ? BackupCommandMessage.IS_PARTIAL : BackupCommandMessage.NO);
+    static String completeness(Terminal terminal, BackupCondition condition) {
+        return terminal.text(condition.flaws().isEmpty() ? BackupCommandMessage.YES : BackupCommandMessage.IS_PARTIAL);
     }
 
     /** Adds the codes of what a backup lacks. */
@@ -218,9 +241,10 @@ final class BackupListCommand implements Callable<Integer> {
         ObjectNode json = BackupJson.document();
         var list = json.putArray("backups");
         DrillHistory drills = DrillHistory.of(evidence);
-        for (Backup backup : listing.backups()) {
+        for (Backup backup : shown(listing)) {
             ObjectNode each = BackupJson.of(backup);
             addFlaws(each, listing.condition(backup));
+            BackupJson.addPin(each, listing.pin(backup));
             evidence.verification(backup).ifPresent(entry -> each.put("verified", entry.good()));
             evidence.restore(backup)
                     .ifPresent(entry -> each.put("restored", entry.verdict().word()));

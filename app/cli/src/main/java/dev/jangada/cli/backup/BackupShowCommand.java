@@ -9,6 +9,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.BackupManifestJson;
 import dev.jangada.backup.format.HostFilesSummary;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.Jangada;
@@ -81,12 +82,13 @@ final class BackupShowCommand implements Callable<Integer> {
                 ObjectNode json = BackupJson.document();
                 json.setAll(BackupJson.of(backup));
                 BackupListCommand.addFlaws(json, condition);
+                BackupJson.addPin(json, listing.pin(backup));
                 json.set("manifest", Json.mapper().readTree(BackupManifestJson.manifest(manifest)));
                 evidence.stream().map(EvidenceFormat::json).forEach(json.putArray("evidence")::add);
                 volumes.ifPresent(run -> json.set("volumes", VolumeJson.of(run)));
                 JsonOutput.print(terminal, json);
             } else {
-                printFacts(terminal, backup, condition, manifest, volumes);
+                printFacts(terminal, backup, listing.pin(backup), condition, manifest, volumes);
                 printEvidence(terminal, evidence);
                 volumes.ifPresent(run -> {
                     VolumeRunView.print(terminal, run);
@@ -116,6 +118,7 @@ final class BackupShowCommand implements Callable<Integer> {
     private static void printFacts(
             Terminal terminal,
             Backup backup,
+            Optional<Pin> pin,
             BackupCondition condition,
             BackupManifest manifest,
             Optional<VolumeRun> volumes) {
@@ -128,7 +131,7 @@ final class BackupShowCommand implements Callable<Integer> {
         facts.add(BackupCommandMessage.FACT_TIME, TimeFormat.text(backup.time()));
         facts.add(
                 BackupCommandMessage.FACT_COMPLETE,
-                BackupListCommand.completeness(terminal, backup, condition)
+                BackupListCommand.completeness(terminal, condition)
                         + (backup.complete() && !condition.flaws().isEmpty()
                                 ? ": " + condition.flawsIn(terminal.locale())
                                 : ""));
@@ -136,6 +139,7 @@ final class BackupShowCommand implements Callable<Integer> {
         if (!backup.tags().isEmpty()) {
             facts.add(BackupCommandMessage.FACT_TAGS, String.join(", ", backup.tags()));
         }
+        pin.ifPresent(its -> facts.add(BackupCommandMessage.FACT_PINNED, BackupPinCommand.kept(terminal, its)));
         facts.add(
                 BackupCommandMessage.FACT_OBJECTS,
                 terminal.text(

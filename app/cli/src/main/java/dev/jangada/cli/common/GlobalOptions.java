@@ -178,6 +178,14 @@ public final class GlobalOptions {
 
     /** As {@link #followUp}, for any directory: with absolute paths, and with the settings file even if it was only found. */
     public String absoluteFollowUp(String... words) {
+        // Every command finds the user's own clusters, from any directory.
+        if (userFleetOptions != null
+                && memberName != null
+                && Stream.of(words).noneMatch(UserFleetArguments::namesCluster)) {
+            var all = new ArrayList<String>(List.of(words));
+            add(all, FleetArguments.CLUSTER, all.contains(FleetArguments.CLUSTER) ? null : memberName);
+            return withEtcdOptions(all, GlobalOptions::whole);
+        }
         Path settings = fleet == null ? user().settings().path().orElse(null) : null;
         return followUp(words, settings, GlobalOptions::whole);
     }

@@ -61,5 +61,7 @@ public enum EvidenceCommandMessage implements Message {
     LAST_PASSED_DRILL,
     KIND_COPY,
     KIND_DAMAGE,
-    DRILL_EMPTY_SERVERS
+    DRILL_EMPTY_SERVERS,
+    KIND_PIN,
+    KIND_UNPIN
 }

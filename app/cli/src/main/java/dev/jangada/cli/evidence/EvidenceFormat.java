@@ -25,6 +25,8 @@ public final class EvidenceFormat {
             case DRILL -> EvidenceCommandMessage.KIND_DRILL;
             case COPY -> EvidenceCommandMessage.KIND_COPY;
             case DAMAGE -> EvidenceCommandMessage.KIND_DAMAGE;
+            case PIN -> EvidenceCommandMessage.KIND_PIN;
+            case UNPIN -> EvidenceCommandMessage.KIND_UNPIN;
         };
         return terminal.text(word);
     }

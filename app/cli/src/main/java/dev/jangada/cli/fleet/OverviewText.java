@@ -53,7 +53,7 @@ public final class OverviewText {
         terminal.line("");
         printTable(overview.clusters());
         printProtection(overview.clusters());
-        if (overview.health() != Health.OK) {
+        if (overview.clusters().stream().anyMatch(row -> !row.findings().isEmpty())) {
             terminal.line("");
         }
         for (MemberStatus row : overview.clusters()) {

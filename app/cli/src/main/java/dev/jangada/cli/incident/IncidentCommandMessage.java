@@ -9,5 +9,6 @@ enum IncidentCommandMessage implements Message {
     INCIDENTS_GAP,
     INCIDENTS_NO_PERIOD,
     INCIDENTS_NOT_RECORDED,
-    INCIDENTS_BAD_TIME
+    INCIDENTS_BAD_TIME,
+    INCIDENT_BEFORE
 }

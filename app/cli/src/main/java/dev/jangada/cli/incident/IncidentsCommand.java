@@ -90,7 +90,13 @@ public final class IncidentsCommand implements Callable<Integer> {
             terminal.say(IncidentCommandMessage.INCIDENT, incident.started(), incident.title());
             terminal.paragraph(terminal.text(incident.countsSentence()));
             incident.remarks().forEach(remark -> terminal.paragraph(terminal.text(remark)));
-            if (summary.isRestorable(incident)) {
+            if (summary.restored(incident).isPresent()) {
+                terminal.say(
+                        IncidentMessage.RESTORED, summary.restored(incident).get());
+                terminal.say(
+                        IncidentCommandMessage.INCIDENT_BEFORE,
+                        incident.source(summary.log().timelines()));
+            } else if (summary.isRestorable(incident)) {
                 terminal.say(IncidentCommandMessage.INCIDENT_RESTORE, Long.toString(incident.lastGoodRevision()));
                 terminal.line("  " + incidents.restoreCommand(incident, summary.log()));
             } else {
@@ -127,6 +133,7 @@ public final class IncidentsCommand implements Callable<Integer> {
                     .put("lastDeletion", incident.lastDeletion().toString())
                     .put("ongoing", incident.isOngoing())
                     .put("objects", incident.objects());
+            summary.restored(incident).ifPresent(time -> each.put("restored", time.toString()));
             incident.counts().forEach(each.putObject("counts")::put);
             incident.deletedNamespaces().forEach(each.putArray("deletedNamespaces")::add);
             incident.deletedCrds().forEach(each.putArray("deletedCrds")::add);

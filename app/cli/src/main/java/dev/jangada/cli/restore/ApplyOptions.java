@@ -102,10 +102,7 @@ final class ApplyOptions {
                     : new Problem(ExitCode.REFUSED, RestoreCommandMessage.RESTORE_NEEDS_YES, resume);
         }
         String cluster = PlanText.target(header);
-        Optional<String> pvc = consequences.groups().stream()
-                .filter(group -> group.type().overwritesData())
-                .map(group -> group.first().getFirst().object().name())
-                .findFirst();
+        Optional<String> pvc = consequences.overwrittenPvc();
         if (pvc.isPresent()) {
             if (!answer(terminal, RestoreCommandMessage.RESTORE_ASK_PVC, pvc.get(), cluster)
                     .equals(pvc.get())) {

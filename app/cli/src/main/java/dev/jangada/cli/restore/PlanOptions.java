@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.VolumePolicy;
+import dev.jangada.kube.cluster.restore.source.ReleaseScope;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
@@ -37,6 +38,10 @@ final class PlanOptions {
 
     /** As much as etcd takes for the ConfigMap that Velero wants them in, and more. */
     private static final int MOST_BYTES_OF_RULES = 8 << 20;
+
+    @Option(names = "--release", paramLabel = "NAME", descriptionKey = "restore.release")
+    @Nullable
+    private String release;
 
     @Option(names = "--existing", paramLabel = "MODE", descriptionKey = "restore.existing")
     ExistingPolicy existing = ExistingPolicy.SKIP;
@@ -197,7 +202,7 @@ final class PlanOptions {
             throw new Problem(
                     ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--force-conflicts", "--existing merge");
         }
-        return new RestoreOptions(
+        var options = new RestoreOptions(
                 selection,
                 existing,
                 volumes,
@@ -210,6 +215,7 @@ final class PlanOptions {
                 nodes(),
                 rules(),
                 namespace);
+        return release == null ? options : ReleaseScope.select(source, options, release);
     }
 
     private Map<String, String> nodes() {

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,6 +79,7 @@ final class RestoreListCommand implements Callable<Integer> {
 
     private void table(List<RestoreSummary> summaries) {
         Terminal terminal = jangada.terminal();
+        Map<String, String> undos = RestoreRun.restores(jangada).completeUndos();
         var table = new TextTable(5);
         // The ID has the time, too.
         table.omitIfTooWide(2);
@@ -87,7 +90,11 @@ final class RestoreListCommand implements Callable<Integer> {
             PlanHeader header = summary.plan().header();
             table.row(List.of(
                     summary.folder().id(),
-                    RestoreState.of(summary).text(terminal),
+                    RestoreState.of(summary)
+                            .text(
+                                    terminal,
+                                    Optional.ofNullable(
+                                            undos.get(summary.folder().id()))),
                     TimeFormat.text(header.created()),
                     Terminal.printable(PlanText.source(terminal, header)),
                     Terminal.printable(header.target().context()),

@@ -1,5 +1,6 @@
 package dev.jangada.cli.restore;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -63,17 +64,23 @@ final class RestoreReportCommand implements Callable<Integer> {
         restore.requireNoOptions("report");
         RestoreReport report = RestoreReport.of(RestoreRun.restores(jangada).open(id));
         ReadinessResult readiness = RestoreRun.readiness(jangada, report, Optional.empty());
+        Optional<String> undo = Optional.ofNullable(
+                RestoreRun.restores(jangada).completeUndos().get(report.folder().id()));
         switch (output) {
             case text ->
                 new RestoreText(jangada.terminal(), FollowUpCommand.of(jangada, repository), showAll)
-                        .print(report, Optional.empty(), readiness);
-            case json -> JsonOutput.print(jangada.terminal(), RestoreJson.document(report, readiness));
-            case markdown -> printMarkdown(report, readiness);
+                        .printEarlier(report, readiness, undo);
+            case json -> {
+                ObjectNode json = RestoreJson.document(report, readiness);
+                undo.ifPresent(by -> json.put("undoneBy", by));
+                JsonOutput.print(jangada.terminal(), json);
+            }
+            case markdown -> printMarkdown(report, readiness, undo);
         }
         return ExitCode.DONE.code();
     }
 
-    private void printMarkdown(RestoreReport report, ReadinessResult readiness) {
+    private void printMarkdown(RestoreReport report, ReadinessResult readiness, Optional<String> undo) {
         Terminal terminal = jangada.terminal();
         PlanHeader header = report.plan().header();
         line("# "
@@ -89,7 +96,7 @@ final class RestoreReportCommand implements Callable<Integer> {
                 String.join(" ", RestoreArguments.of(header.options())));
         row(
                 terminal.text(RestoreCommandMessage.RESTORE_MD_STATE),
-                RestoreState.of(report).text(terminal));
+                RestoreState.of(report).text(terminal, undo));
         report.began()
                 .ifPresent(began -> row(terminal.text(RestoreCommandMessage.RESTORE_MD_BEGAN), TimeFormat.text(began)));
         report.ended()

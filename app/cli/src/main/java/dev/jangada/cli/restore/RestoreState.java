@@ -3,6 +3,7 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
+import java.util.Optional;
 
 /** The state of a restore, as {@code restore list} shows it. */
 enum RestoreState {
@@ -28,7 +29,9 @@ enum RestoreState {
         return summary.complete() ? DONE : INCOMPLETE;
     }
 
-    String text(Terminal terminal) {
-        return terminal.text(RestoreCommandMessage.valueOf("RESTORE_STATE_" + name()));
+    /** @param undoneBy the ID of the undo that has reverted all of it */
+    String text(Terminal terminal, Optional<String> undoneBy) {
+        return undoneBy.map(id -> terminal.text(RestoreCommandMessage.RESTORE_STATE_UNDONE, id))
+                .orElseGet(() -> terminal.text(RestoreCommandMessage.valueOf("RESTORE_STATE_" + name())));
     }
 }

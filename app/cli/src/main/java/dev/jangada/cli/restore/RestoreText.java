@@ -6,6 +6,7 @@ import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreReport.Failure;
@@ -32,6 +33,8 @@ final class RestoreText implements RestoreOutput {
     private final Terminal terminal;
     private final FollowUpCommand followUp;
     private final boolean showAll;
+    private Optional<String> undoneBy = Optional.empty();
+    private boolean hasSkippedChanges;
 
     /**
      * An output.
@@ -48,13 +51,19 @@ final class RestoreText implements RestoreOutput {
     @Override
     public void plan(RestoreRun run) {
         new PlanText(terminal, run, showAll).print();
+        if (run.plan().header().writes() == 0 && !run.isOfItself()) {
+            run.plan().entries((entry, _) -> hasSkippedChanges |= entry.hasReason(RestoreMessage.DIFFERS));
+        }
         terminal.flush();
     }
 
     @Override
     public void nothingToDo(long impossible) {
         if (impossible == 0) {
-            terminal.say(RestoreCommandMessage.RESTORE_NOTHING_TO_DO);
+            terminal.say(
+                    hasSkippedChanges
+                            ? RestoreCommandMessage.RESTORE_ONLY_SKIPPED
+                            : RestoreCommandMessage.RESTORE_NOTHING_TO_DO);
         } else {
             terminal.say(RestoreCommandMessage.RESTORE_NOTHING_POSSIBLE, impossible);
         }
@@ -74,6 +83,17 @@ final class RestoreText implements RestoreOutput {
     @Override
     public void close() {
         // Text has no end mark.
+    }
+
+    /** Prints the report of an earlier restore. */
+    void printEarlier(RestoreReport report, ReadinessResult readiness, Optional<String> undo) {
+        undoneBy = undo;
+        if (undo.isPresent()) {
+            // Its consequences and next steps no longer apply.
+            printResult(report, Optional.empty());
+        } else {
+            print(report, Optional.empty(), readiness);
+        }
     }
 
     /**
@@ -145,7 +165,7 @@ final class RestoreText implements RestoreOutput {
                 PlanText.source(terminal, header),
                 PlanText.target(header));
         terminal.say(
-                RestoreCommandMessage.RESTORE_STATE, RestoreState.of(report).text(terminal));
+                RestoreCommandMessage.RESTORE_STATE, RestoreState.of(report).text(terminal, undoneBy));
         terminal.paragraph(counts);
         report.began().ifPresent(began -> terminal.say(RestoreCommandMessage.RESTORE_BEGAN, began));
         report.ended().ifPresent(ended -> terminal.say(RestoreCommandMessage.RESTORE_ENDED, ended));
@@ -208,6 +228,7 @@ final class RestoreText implements RestoreOutput {
                 && !options.stopsWorkloads()
                 && options.namespaceMapping().isEmpty()
                 && options.nodeMapping().isEmpty()
+                && options.release().isEmpty()
                 && options.modifiers().isEmpty();
     }
 

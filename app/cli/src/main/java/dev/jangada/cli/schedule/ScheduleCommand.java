@@ -17,6 +17,8 @@ public final class ScheduleCommand extends CommandGroup {
         return commands.group(new ScheduleCommand())
                 .put("install", () -> new ScheduleInstallCommand(jangada))
                 .put("status", () -> new ScheduleStatusCommand(jangada))
+                .put("pause", () -> new SchedulePauseCommand(jangada))
+                .put("resume", () -> new ScheduleResumeCommand(jangada))
                 .put("remove", () -> new ScheduleRemoveCommand(jangada))
                 .put("run", () -> new ScheduleRunCommand(jangada))
                 .line();

@@ -84,5 +84,9 @@ public enum ScheduleCommandMessage implements Message {
     STEP_COPY,
     STEP_OF_COPY,
     COPIED,
-    LAST_COPY_RUN
+    LAST_COPY_RUN,
+    PAUSED,
+    RESUMED,
+    NOT_PAUSED,
+    PAUSE_NOT_SHARED
 }

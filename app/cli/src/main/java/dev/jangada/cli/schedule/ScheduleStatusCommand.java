@@ -2,6 +2,7 @@ package dev.jangada.cli.schedule;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -12,6 +13,7 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.fleet.Fleet;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -51,8 +53,13 @@ final class ScheduleStatusCommand implements Callable<Integer> {
         boolean isRecorderCurrent = recorder.isEmpty()
                 || systemd.filter(schedule::isRecorderCurrent).isPresent();
         LastRuns last = LastRuns.of(jangada.globals().cluster(), schedule);
+        Optional<Instant> pausedUntil = SchedulePause.read(
+                        jangada.globals().cluster().stateFolder(), schedule.cluster())
+                .filter(pause -> pause.isActive(Instant.now()))
+                .map(SchedulePause::until);
         if (output.isJson()) {
             ObjectNode json = json(schedule, timer, isCurrent, last);
+            pausedUntil.ifPresent(end -> json.put("pausedUntil", end.toString()));
             recorder.ifPresent(found -> json.putObject("recorder")
                     .put("enabled", found.enabled())
                     .put("active", found.active())
@@ -60,6 +67,11 @@ final class ScheduleStatusCommand implements Callable<Integer> {
             JsonOutput.print(jangada.terminal(), json);
         } else {
             text(timer, recorder, last.run(), last.volumes(), last.drill(), last.copies());
+            pausedUntil.ifPresent(end -> jangada.terminal()
+                    .say(
+                            ScheduleCommandMessage.PAUSED,
+                            end,
+                            jangada.globals().followUp("jangada", "schedule", "resume")));
             jangada.terminal().out().flush();
         }
         if (!isRecorderCurrent) {

@@ -1,15 +1,17 @@
 package dev.jangada.cli.setup;
 
 import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.cli.common.CommandRunner;
 import dev.jangada.cli.common.GlobalOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellHints;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.schedule.TimerSupport;
-import dev.jangada.cli.status.StatusText;
+import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.FleetMember;
@@ -28,9 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs the commands that follow the settings of a setup, as a user would type them, and prints the protection table. */
+/** Runs the commands that follow the settings of a setup, as a user would type them, and prints the result. */
 final class FirstRun {
 
     private final Jangada jangada;
@@ -58,7 +62,8 @@ final class FirstRun {
         this.wantsNewSheet = request.wantsNewSheet();
         this.terminal = jangada.terminal()
                 .withEnvironment(
-                        SetupPlanner.environmentOfRuns(jangada.terminal().environment(), timer != Timer.NOT_WANTED));
+                        SetupPlanner.environmentOfRuns(jangada.terminal().environment(), timer != Timer.NOT_WANTED))
+                .forSteps();
         if (plan.isInUserFleet() && request.file().isEmpty()) {
             String name = String.valueOf(
                     Objects.requireNonNull(plan.file().getParent()).getFileName());
@@ -72,8 +77,13 @@ final class FirstRun {
         }
     }
 
-    /** Returns whether every step has succeeded, and no protection is failing. A failed step does not stop the others. */
-    boolean run() throws InterruptedException {
+    /**
+     * Returns whether everything in the plan works. A failed step does not stop the others.
+     *
+     * @param hasGaps whether the plan leaves hosts or volumes unprotected
+     * @param beforeVerdict prints the caller's notes
+     */
+    boolean run(boolean hasGaps, Runnable beforeVerdict) throws InterruptedException {
         plan.failedTest().ifPresent(warnings::add);
         try {
             sheet = Optional.of(plan.writeSheet(wantsNewSheet));
@@ -81,9 +91,18 @@ final class FirstRun {
         } catch (Problem problem) {
             warnings.add(LocalizedMessage.of(SetupCommandMessage.NO_SHEET, problem));
         }
-        // Also now, because the first backup may be interrupted.
-        plan.failedTest().ifPresent(new PlanText(terminal, plan)::note);
-        remindOfPassphrase();
+        ClusterStatus status;
+        try {
+            status = runSteps();
+        } catch (Problem | InterruptedException | CancellationException e) {
+            warnings.forEach(new PlanText(terminal, plan)::note);
+            remindOfPassphrase();
+            throw e;
+        }
+        return report(status, hasGaps, beforeVerdict);
+    }
+
+    private ClusterStatus runSteps() throws InterruptedException {
         if (plan.addedKeys().stream().anyMatch(key -> key.startsWith("notify"))) {
             var _ = step(SetupCommandMessage.STEP_NOTIFY, "notify", "test");
         }
@@ -110,7 +129,7 @@ final class FirstRun {
         terminal.line("");
         terminal.say(SetupCommandMessage.STEP_STATUS, recorderStart.isPresent() ? 1 : 0);
         terminal.flush();
-        return report(FinalStatus.of(cluster(), plan.name(), recorderStart));
+        return FinalStatus.of(cluster(), plan.name(), recorderStart);
     }
 
     private boolean installTimer() throws InterruptedException {
@@ -189,33 +208,55 @@ final class FirstRun {
         return code;
     }
 
-    private boolean report(ClusterStatus status) {
-        new StatusText(terminal).summary(status, this::command);
+    private boolean report(ClusterStatus status, boolean hasGaps, Runnable beforeVerdict) {
+        var text = new PlanText(terminal, plan);
+        status.findings().stream()
+                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
+                .forEach(finding -> text.note(finding.sentence().localized()));
         failed.forEach(command -> warnings.add(LocalizedMessage.of(SetupCommandMessage.STEP_FAILED, command)));
+        warnings.forEach(text::note);
+        beforeVerdict.run();
+        Protection protection = status.protection();
         boolean isDone = warnings.isEmpty()
-                && status.protection().layers(State.FAILING).isEmpty()
-                && status.protection().layers(State.UNKNOWN).isEmpty();
-        warnings.forEach(new PlanText(terminal, plan)::note);
-        remindOfPassphrase();
+                && !hasGaps
+                && protection.layers(State.FAILING).isEmpty()
+                && protection.layers(State.UNKNOWN).isEmpty();
+        terminal.line("");
+        terminal.say(isDone ? SetupCommandMessage.VERDICT_DONE : SetupCommandMessage.VERDICT_PARTIAL, plan.name());
+        var states = new KeyValueList(terminal);
+        for (State state : List.of(State.FAILING, State.UNKNOWN, State.ON, State.OFF)) {
+            String layers = protection.layers(state).stream()
+                    .map(layer -> terminal.text(layer.title()))
+                    .collect(Collectors.joining(", "));
+            if (!layers.isEmpty()) {
+                states.add("  " + terminal.text(state.title()), layers);
+            }
+        }
+        states.print();
+        if (!remindOfPassphrase()) {
+            terminal.line("");
+            terminal.say(SetupCommandMessage.SEE_STATUS, command("jangada", "status"));
+        }
         return isDone;
     }
 
-    private void remindOfPassphrase() {
-        if (sheet.isPresent()) {
-            sheet.get().file().ifPresent(file -> {
-                terminal.line("");
-                terminal.say(SetupCommandMessage.PRINT_SHEET, sheet.get().replaces() ? 1 : 0, file);
-            });
-            return;
-        }
-        plan.settings()
-                .repository()
-                .passwordFile()
-                .filter(_ -> plan.createsRepository())
-                .ifPresent(file -> {
-                    terminal.line("");
-                    terminal.say(SetupCommandMessage.KEEP_PASSPHRASE, file);
-                });
+    /** Returns whether there is something to remind of. */
+    private boolean remindOfPassphrase() {
+        Optional<LocalizedMessage> reminder = sheet.isPresent()
+                ? sheet.get()
+                        .file()
+                        .map(file -> LocalizedMessage.of(
+                                SetupCommandMessage.PRINT_SHEET, sheet.get().replaces() ? 1 : 0, file))
+                : plan.settings()
+                        .repository()
+                        .passwordFile()
+                        .filter(_ -> plan.createsRepository())
+                        .map(file -> LocalizedMessage.of(SetupCommandMessage.KEEP_PASSPHRASE, file));
+        reminder.ifPresent(text -> {
+            terminal.line("");
+            terminal.paragraph(terminal.text(text));
+        });
+        return reminder.isPresent();
     }
 
     private Cluster cluster() {

@@ -191,12 +191,13 @@ public final class SetupCommand implements Callable<Integer> {
         SetupPlan tested = plan.tested();
         tested.write();
         support.store(variables);
-        boolean isDone = new FirstRun(jangada, runner, tested, request).run();
-        // Only a Job can look into the volumes.
-        if (plan.summary().unprotectedDatabases().isEmpty()) {
-            new PlanText(terminal, tested).unprotectedDatabases();
-        }
-        return (isDone && !hasGaps ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
+        boolean isDone = new FirstRun(jangada, runner, tested, request).run(hasGaps, () -> {
+            // Only a Job can look into the volumes.
+            if (plan.summary().unprotectedDatabases().isEmpty()) {
+                new PlanText(terminal, tested).unprotectedDatabases();
+            }
+        });
+        return (isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
 
     private SetupRequest request(Timer timer) {

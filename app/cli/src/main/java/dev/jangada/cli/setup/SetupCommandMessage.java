@@ -67,5 +67,9 @@ enum SetupCommandMessage implements Message {
     ASK_MOVED,
     ASK_ADDRESS,
     DATABASES_PLAN,
-    DATABASES_DONE
+    DATABASES_DONE,
+    VERDICT_DONE,
+    VERDICT_PARTIAL,
+    SEE_STATUS,
+    ASK_NAME
 }

@@ -21,6 +21,11 @@ import java.util.Optional;
 record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun) implements SetupDialog {
 
     @Override
+    public Optional<String> name(String proposed) {
+        return ask(SetupCommandMessage.ASK_NAME, proposed);
+    }
+
+    @Override
     public Optional<String> repository() {
         return ask(SetupCommandMessage.ASK_REPOSITORY);
     }

@@ -214,6 +214,10 @@ final class StatusJson {
             new TreeMap<>(missing.lastGood()).forEach((namespace, moment) -> sources.put(namespace, moment.source()));
         }
         new TreeMap<>(missing.byKind()).forEach(json.putObject("objects")::put);
+        ArrayNode earlier = json.putArray("earlier");
+        for (MissingObjects.Earlier held : missing.earlier()) {
+            earlier.add(missing(held.missing()).without("earlier"));
+        }
         return json;
     }
 

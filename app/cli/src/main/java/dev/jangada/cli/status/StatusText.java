@@ -84,14 +84,6 @@ public final class StatusText {
         status.hosts().ifPresent(hosts -> table(new HostText(terminal).table(hosts, status.findings())));
     }
 
-    /** Prints only what needs attention, and the protection table. */
-    public void summary(ClusterStatus status, Function<String[], String> command) {
-        findings(status.findings().stream()
-                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
-                .toList());
-        protection(status, command);
-    }
-
     void host(ClusterStatus status) {
         verdict(status);
         findings(status.findings());

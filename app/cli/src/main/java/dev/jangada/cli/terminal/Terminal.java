@@ -20,6 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param quiet whether {@code --quiet} is set, which is known only after the command line is parsed
  * @param verbose the same for {@code --verbose}
  * @param openStep the step whose line waits for its duration; empty if there is none
+ * @param stepWarnings if commands run as the steps of another one, the warnings that they have printed
  */
 public record Terminal(
         Input in,
@@ -53,7 +57,8 @@ public record Terminal(
         Locale locale,
         BooleanSupplier quiet,
         BooleanSupplier verbose,
-        AtomicReference<String> openStep) {
+        AtomicReference<String> openStep,
+        Optional<Set<String>> stepWarnings) {
 
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int DEFAULT_WIDTH = 80;
@@ -78,7 +83,8 @@ public record Terminal(
                 locale,
                 () -> false,
                 () -> false,
-                new AtomicReference<>(""));
+                new AtomicReference<>(""),
+                Optional.empty());
     }
 
     /** The terminal of this process. */
@@ -105,24 +111,75 @@ public record Terminal(
 
     public Terminal inLanguage(Locale language) {
         return new Terminal(
-                in, out, err, outIsTerminal, errIsTerminal, environment, language, quiet, verbose, openStep);
+                in,
+                out,
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                environment,
+                language,
+                quiet,
+                verbose,
+                openStep,
+                stepWarnings);
     }
 
     /** The same streams with other environment variables. */
     public Terminal withEnvironment(Map<String, String> variables) {
-        return new Terminal(in, out, err, outIsTerminal, errIsTerminal, variables, locale, quiet, verbose, openStep);
+        return new Terminal(
+                in, out, err, outIsTerminal, errIsTerminal, variables, locale, quiet, verbose, openStep, stepWarnings);
     }
 
     /** This terminal, without hints and progress while a condition holds. */
     public Terminal quietIf(BooleanSupplier condition) {
         return new Terminal(
-                in, out, err, outIsTerminal, errIsTerminal, environment, locale, condition, verbose, openStep);
+                in,
+                out,
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                environment,
+                locale,
+                condition,
+                verbose,
+                openStep,
+                stepWarnings);
     }
 
     /** This terminal, with routine notes while a condition holds. */
     public Terminal verboseIf(BooleanSupplier condition) {
         return new Terminal(
-                in, out, err, outIsTerminal, errIsTerminal, environment, locale, quiet, condition, openStep);
+                in,
+                out,
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                environment,
+                locale,
+                quiet,
+                condition,
+                openStep,
+                stepWarnings);
+    }
+
+    /** This terminal for commands that are the steps of another one: they repeat no warning, and propose no next command. */
+    public Terminal forSteps() {
+        return new Terminal(
+                in,
+                out,
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                environment,
+                locale,
+                quiet,
+                verbose,
+                openStep,
+                Optional.of(ConcurrentHashMap.newKeySet()));
+    }
+
+    public boolean isStep() {
+        return stepWarnings.isPresent();
     }
 
     /** Whether routine notes are printed. */
@@ -375,12 +432,14 @@ public record Terminal(
 
     /** Prints a warning on standard error, also with {@code --quiet}. */
     public void warn(LocalizedMessage warning) {
-        note(TerminalMessage.WARNING, warning);
+        if (stepWarnings.map(printed -> printed.add(text(warning))).orElse(true)) {
+            note(TerminalMessage.WARNING, warning);
+        }
     }
 
     /** Prints a problem as a warning on standard error, also with {@code --quiet}. */
     public void warn(Problem warning) {
-        note(TerminalMessage.WARNING, warning);
+        warn(warning.localized());
     }
 
     /** Prints a message on standard error, also with {@code --quiet}. Only messages of this program may have several lines. */

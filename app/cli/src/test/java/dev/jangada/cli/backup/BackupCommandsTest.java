@@ -297,7 +297,7 @@ final class BackupCommandsTest {
         assertThat(must("backup", "list")).contains(" no ");
         CliResult latest = jangada("get", "ns", "--from", "backup:latest");
         assertThat(latest.code()).isEqualTo(1);
-        assertThat(latest.err()).contains("is complete").hasLineCount(1);
+        assertThat(latest.err()).contains("has all objects").hasLineCount(1);
     }
 
     @Test

@@ -67,9 +67,31 @@ class IncidentsTest {
             assertThat(incident.path("command").asText()).isEqualTo(command);
             assertThat(incident.path("counts")).isEqualTo(KubeYaml.read("{configmaps: 1, secrets: 1}"));
         });
+        await(() -> list().at("/incidents/0").has("restored"));
         assertThat(user.must("backup", "incidents", "--since", "1h"))
-                .contains("Namespace shop was deleted", command, "1 mass deletion");
+                .contains("Namespace shop was deleted", "Resolved", "1 mass deletion")
+                .doesNotContain(command);
         assertThat(user.run("backup", "incidents", "--since", "soon").code()).isEqualTo(2);
+    }
+
+    @Test
+    void anUndoIsNoIncident() throws Exception {
+        start("secrets");
+        deleteSecrets(1);
+        String restore = BackupFixture.json(user.must("restore", "list", "-o", "json"))
+                .at("/restores/0/id")
+                .asText();
+
+        user.must("restore", "undo", restore, "--yes", "--confirm=" + MANY);
+
+        assertThat(user.must("restore", "report", restore))
+                .contains("undone by")
+                .doesNotContain("To undo");
+        assertThat(items("/apis/coordination.k8s.io/v1/leases"))
+                .noneMatch(lease -> lease.toString().contains("jangada"));
+        // A later accident is reported after anything that the undo could have caused.
+        deleteNamespace(2);
+        assertThat(notifications().getLast().path("command").asText()).doesNotContain("kube-system");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class PartOfTheObjectsTest {
         assertThat(part.path("holds").asText()).isEqualTo("part");
         assertThat(fixture.must("backup", "list"))
                 .contains("SCOPE")
-                .containsPattern("(?m)^" + brief(part) + ".* limited ");
+                .containsPattern("(?m)^" + brief(part) + ".* selected objects ");
         assertThat(fixture.must("backup", "show", brief(part))).contains("-n kube-system,kube-public");
 
         CliResult latest = fixture.run("get", "cm", "-n", "default", "--from", "backup:latest");

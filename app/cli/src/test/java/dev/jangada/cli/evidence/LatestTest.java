@@ -58,12 +58,12 @@ class LatestTest {
         assertThat(planted.run("backup", "show", part).err()).doesNotContain("newer");
         assertThat(planted.run("backup", "list").out())
                 .contains("SCOPE")
-                .containsPattern("(?m)^" + newest.substring(0, 8) + ".* limited ");
+                .containsPattern("(?m)^" + newest.substring(0, 8) + ".* selected objects ");
         assertThat(planted.run("backup", "list", "-o", "json").out())
                 .contains("\"holds\" : \"all\"", "\"holds\" : \"part\"");
         assertThat(planted.run("backup", "forget", "--keep-last", "1", "--yes").out())
                 .contains("remove  " + part.substring(0, 8))
-                .containsPattern("keep +" + newest.substring(0, 8) + ".*  limited");
+                .containsPattern("keep +" + newest.substring(0, 8) + ".*  selected objects");
         assertThat(planted.run("backup", "list").out()).contains(whole.substring(0, 8), newest.substring(0, 8));
     }
 
@@ -71,7 +71,7 @@ class LatestTest {
     void whereThereAreOnlyPartsTheNewestIsTakenAndThatIsSaid() {
         String part = part("2026-10-02T03:00:00Z");
         assertThat(planted.run("backup", "show").err())
-                .contains("Using " + part.substring(0, 8) + " as \"latest\", because there is no complete");
+                .contains("Using " + part.substring(0, 8) + " as \"latest\", because no backup of");
         assertThat(planted.run("backup", "forget", part.substring(0, 8), "--yes")
                         .code())
                 .isEqualTo(5);

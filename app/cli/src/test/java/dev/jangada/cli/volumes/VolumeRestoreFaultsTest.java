@@ -1,6 +1,7 @@
 package dev.jangada.cli.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.CliResult;
@@ -220,6 +221,25 @@ final class VolumeRestoreFaultsTest {
 
             pages.submit(restore, restore + "/resume", "");
             await(pages, restore, "Wrote and verified the data of 2 volumes");
+        }
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    @Test
+    void theWebUiOverwritesAPvcOnlyAfterItsNameIsTyped() {
+        backUp("local-path");
+        var _ = files.change("rm -r /a/docs; echo damaged >/a/private");
+        try (RunningPages pages = trial.backups().serve("--allow-changes")) {
+            String volume = "/volumes?name=shop%2Fa-files-0";
+            pages.await(volume, "Plan the restore");
+            String restore = pages.submit(volume, volume, "from=backup:latest");
+            String confirm = restore + "/confirm";
+            pages.await(confirm, "type the name of the PVC: a-files-0");
+            assertThatThrownBy(() -> pages.submit(confirm, confirm, "confirm=yes"))
+                    .hasMessageContaining("Nothing was changed");
+
+            pages.submit(confirm, confirm, "confirm=a-files-0");
+            await(pages, restore, "Wrote and verified the data of 1 volume");
         }
         assertThat(files.listingAtStart()).isEqualTo(backedUp);
     }

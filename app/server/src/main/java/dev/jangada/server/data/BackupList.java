@@ -1,5 +1,6 @@
 package dev.jangada.server.data;
 
+import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
@@ -44,6 +45,7 @@ public record BackupList(
         BackupListing listing = stored.list(Optional.of(cluster));
         List<Backup> found = listing.backups();
         EvidenceIndex index = listing.evidence();
+        DrillHistory drills = DrillHistory.of(index);
         BackupSizes.Known known = sizes.of(stored, found.reversed());
         List<ListedBackup> listed = found.reversed().stream()
                 .map(backup -> new ListedBackup(
@@ -51,7 +53,9 @@ public record BackupList(
                         listing.condition(backup),
                         index.restore(backup),
                         known.bytes(backup),
-                        listing.time().isMisdated(backup.id(), backup.time())))
+                        listing.time().isMisdated(backup.id(), backup.time()),
+                        listing.pin(backup),
+                        drills.failureOf(backup)))
                 .toList();
         return new BackupList(
                 stored.repository().location(),

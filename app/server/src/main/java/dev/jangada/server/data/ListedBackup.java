@@ -2,6 +2,7 @@ package dev.jangada.server.data;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
 import java.util.Optional;
@@ -14,13 +15,16 @@ import java.util.OptionalLong;
  * @param restore the newest restore from it
  * @param bytes the size of its objects and its snapshot of etcd; empty if its manifest cannot be read, or was not
  * @param isMisdated whether it was made with a clock that was ahead
+ * @param failedDrill the drill that it has failed, unless it has passed one since
  */
 public record ListedBackup(
         Backup backup,
         BackupCondition condition,
         Optional<EvidenceEntry> restore,
         OptionalLong bytes,
-        boolean isMisdated) {
+        boolean isMisdated,
+        Optional<Pin> pin,
+        Optional<EvidenceEntry> failedDrill) {
 
     public BackupState state() {
         return condition.state();

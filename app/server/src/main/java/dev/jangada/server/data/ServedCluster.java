@@ -23,7 +23,7 @@ public record ServedCluster(Cluster cluster, boolean allowsChanges, Duration tim
     }
 
     /** The cluster without warnings or questions on the terminal, for what a page polls. */
-    Cluster unattended() {
+    public Cluster unattended() {
         return cluster.withDialog(Notices.SILENT, UserPrompt.NONE);
     }
 

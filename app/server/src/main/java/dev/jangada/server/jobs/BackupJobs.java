@@ -138,14 +138,14 @@ public final class BackupJobs {
      *
      * @throws Problem if the audit log cannot be written
      */
-    public synchronized void start(String user) {
+    public synchronized void start(String user, List<String> tags) {
         if (newest().filter(Activity::isRunning).isPresent()) {
             return;
         }
         log.add(user, "backup-started", Map.of());
         var job = new BackupJob(user, data.clock().instant());
         newest = job;
-        runner.start(job, "backup create", () -> run(job), () -> {});
+        runner.start(job, "backup create", () -> run(job, tags), () -> {});
     }
 
     /** The backup that was started last. */
@@ -153,10 +153,10 @@ public final class BackupJobs {
         return Optional.ofNullable(newest).map(BackupJob::activity);
     }
 
-    private void run(BackupJob job) {
+    private void run(BackupJob job, List<String> tags) {
+        var request = new CreateBackup.Request(CreateBackup.Request.DEFAULT.inputs(), tags, false, false);
         // Not the repository that the pages keep open: its index may list data that was pruned since.
-        try (CreateBackup backup =
-                CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), CreateBackup.Request.DEFAULT)) {
+        try (CreateBackup backup = CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), request)) {
             var volumes = new VolumeJob();
             CreateBackup.Result result = backup.run(new CreateBackup.Listener() {
                 @Override

@@ -9,5 +9,6 @@ enum JobsMessage implements Message {
     NOT_RECORDED,
     TOO_MANY,
     VERIFYING_ANOTHER,
-    BUG
+    BUG,
+    DRILL_NOT_RECORDED
 }

@@ -5,6 +5,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.VolumePolicy;
+import dev.jangada.kube.cluster.restore.source.ReleaseScope;
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.LabelSelector;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param kinds kinds with commas between, as for kubectl; empty for all
  * @param names patterns for names with commas between; empty for all
  * @param labels a label selector; empty for all
+ * @param release a Helm release; empty for all objects
  * @param extent how far to go
  * @param isStopped whether all workloads are restored stopped
  * @param hasNewVolumes whether restored PVCs get new, empty volumes instead of their own
@@ -40,6 +42,7 @@ public record RestoreChoice(
         String kinds,
         String names,
         String labels,
+        String release,
         Extent extent,
         boolean isStopped,
         boolean hasNewVolumes,
@@ -72,6 +75,7 @@ public record RestoreChoice(
                 joined(selection.kinds()),
                 joined(selection.names()),
                 selection.labels().toString(),
+                options.release(),
                 extent,
                 options.has(RestoreFlag.STOPPED),
                 options.volumes() == VolumePolicy.PROVISION,
@@ -80,7 +84,8 @@ public record RestoreChoice(
                 && options.modifiers().isEmpty()
                 && !options.has(RestoreFlag.VERBATIM)
                 && choice.hasValidTarget()
-                && RestoreArguments.of(choice.options(selection.kinds(), options.sourceNamespace()))
+                && RestoreArguments.of(choice.options(selection.kinds(), options.sourceNamespace())
+                                .withRelease(options.release()))
                         .equals(RestoreArguments.of(options));
         return isSame ? Optional.of(choice) : Optional.empty();
     }
@@ -92,13 +97,13 @@ public record RestoreChoice(
     /** The same objects, restored in another way. */
     public RestoreChoice with(Extent otherExtent, boolean stopped) {
         return new RestoreChoice(
-                from, namespaces, kinds, names, labels, otherExtent, stopped, hasNewVolumes, targetNamespace);
+                from, namespaces, kinds, names, labels, release, otherExtent, stopped, hasNewVolumes, targetNamespace);
     }
 
     /** The same choice from another backup. */
     public RestoreChoice withSource(String other) {
         return new RestoreChoice(
-                other, namespaces, kinds, names, labels, extent, isStopped, hasNewVolumes, targetNamespace);
+                other, namespaces, kinds, names, labels, release, extent, isStopped, hasNewVolumes, targetNamespace);
     }
 
     /** Whether there is no target namespace, or exactly one namespace to restore into it. */
@@ -116,6 +121,7 @@ public record RestoreChoice(
     public boolean isNarrow() {
         return !namespaces.isEmpty()
                 || !labels.isBlank()
+                || !release.isEmpty()
                 || Stream.of(names, kinds)
                         .anyMatch(text -> words(text).findAny().isPresent());
     }
@@ -127,12 +133,13 @@ public record RestoreChoice(
      * @throws dev.jangada.problem.Problem if there is no such kind, or the labels are not a selector
      */
     RestoreOptions options(ObjectSource source, String namespace) {
-        return options(
+        RestoreOptions options = options(
                 words(kinds)
                         .flatMap(word -> source.kinds().find(word).stream())
                         .map(kind -> Glob.of(kind.resourceName()))
                         .toList(),
                 namespace);
+        return release.isEmpty() ? options : ReleaseScope.select(source, options, release);
     }
 
     private RestoreOptions options(List<Glob> selectedKinds, String namespace) {

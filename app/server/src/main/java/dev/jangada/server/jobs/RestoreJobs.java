@@ -17,6 +17,7 @@ import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.restore.RestoreDraft;
 import dev.jangada.operations.restore.RestoreTransform;
+import dev.jangada.operations.restore.RestoreVolume;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -24,6 +25,7 @@ import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.LruCache;
 import dev.jangada.server.jobs.RestoreStage.Phase;
 import dev.jangada.server.login.AuditLog;
+import dev.jangada.volumes.store.VolumeName;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,6 +94,27 @@ public final class RestoreJobs {
                 draft.plan(folder, options, job, false).close();
             }
         });
+        return folder.id();
+    }
+
+    /**
+     * Begins to plan that the data of an existing PVC is overwritten, after it is saved. Nothing is changed.
+     *
+     * @return the name of the restore
+     */
+    public String planVolume(VolumeName pvc, String source) {
+        RestoreFolder folder = restores.create();
+        var restore = new RestoreVolume(
+                data.served().unattended(),
+                SourceName.parse(source),
+                pvc.name(),
+                Optional.of(pvc.namespace()),
+                List.of());
+        start(
+                folder,
+                true,
+                _ -> restore.plan(SourceName.Live.CURRENT, pvc, true, () -> folder)
+                        .close());
         return folder.id();
     }
 

@@ -7,6 +7,7 @@ import dev.jangada.server.frame.PageHandler;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.http.Request;
 import dev.jangada.server.jobs.BackupJobs;
+import dev.jangada.server.jobs.DrillJobs;
 import dev.jangada.server.jobs.Jobs;
 import dev.jangada.server.jobs.RestoreJobs;
 import dev.jangada.server.jobs.Verifications;
@@ -20,6 +21,7 @@ import dev.jangada.server.pages.objects.ComparePage;
 import dev.jangada.server.pages.objects.HistoryPage;
 import dev.jangada.server.pages.objects.ObjectPage;
 import dev.jangada.server.pages.objects.ObjectsPage;
+import dev.jangada.server.pages.overview.NamespacesPage;
 import dev.jangada.server.pages.overview.OverviewPage;
 import dev.jangada.server.pages.restore.RestorePages;
 import dev.jangada.server.pages.volumes.VolumesPage;
@@ -35,8 +37,8 @@ final class ClusterRoutes {
      * The only pages for {@link Role#MONITOR}. They show no object contents, files or program output. A new page
      * is closed to that role until it is listed here.
      */
-    private static final Pattern WITHOUT_CONTENTS =
-            Pattern.compile("|backups|backups/[0-9a-f]+|volumes|drills|changes|objects|hosts|hosts/recovery");
+    private static final Pattern WITHOUT_CONTENTS = Pattern.compile(
+            "|namespaces|backups|backups/[0-9a-f]+|volumes|drills|changes|objects|hosts|hosts/recovery");
 
     /**
      * The handlers of all paths with the same first segment.
@@ -63,13 +65,17 @@ final class ClusterRoutes {
 
     ClusterRoutes(ClusterData data, Jobs jobs, AuditLog log) {
         var object = new ObjectPage(data, log);
-        var restore = new RestorePages(data, new RestoreJobs(data, jobs, log));
+        var restores = new RestoreJobs(data, jobs, log);
+        var restore = new RestorePages(data, restores);
+        var volumes = new VolumesPage(data, restores);
+        var drills = new DrillsPage(data, new DrillJobs(data, jobs, log));
         var backups = new BackupPages(data, new Verifications(data, jobs, log), new BackupJobs(data, jobs, log), log);
         this.all = List.of(
                 Route.of("", Section.OVERVIEW, new OverviewPage(data)),
+                Route.of("namespaces", Section.OVERVIEW, new NamespacesPage(data)),
                 Route.of("backups", Section.BACKUPS, backups).withPagesBelow().withForms(backups),
-                Route.of("volumes", Section.VOLUMES, new VolumesPage(data)),
-                Route.of("drills", Section.DRILLS, new DrillsPage(data)),
+                Route.of("volumes", Section.VOLUMES, volumes).withForms(volumes),
+                Route.of("drills", Section.DRILLS, drills).withForms(drills),
                 Route.of("changes", Section.CHANGES, new ChangesPage(data)),
                 Route.of("objects", Section.OBJECTS, new ObjectsPage(data)),
                 Route.of("object", Section.OBJECTS, object)

@@ -56,7 +56,9 @@ class NightTest {
                 new BackupCondition(state, List.of()),
                 Optional.empty(),
                 OptionalLong.of(1),
-                false);
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static EvidenceEntry verified(LocalDate day) {
@@ -73,7 +75,8 @@ class NightTest {
                 new Evidence.By("ana", ""),
                 "test",
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty());
     }
 
     private static List<Night> nights(List<ListedBackup> backups, List<EvidenceEntry> evidence, int keepDaily) {

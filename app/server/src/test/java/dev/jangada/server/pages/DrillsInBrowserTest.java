@@ -60,7 +60,10 @@ class DrillsInBrowserTest {
             Looks.inBothLanguages(tab, server.address() + "/backups/drills/" + report + "?", "drill");
             tab.open(server.address() + "/backups/drills/" + report + "?lang=pt-BR");
             tab.await("Falta um arquivo.");
-            tab.open(server.address() + "/backups/" + backup + "?lang=en");
+            Looks.inBothLanguages(tab, server.address() + "/backups?", "backups-with-failed-drill");
+            assertThat(tab.text()).contains("failed its drill");
+            Looks.inBothLanguages(tab, server.address() + "/backups/" + backup + "?", "backup-with-failed-drill");
+            assertThat(tab.text()).contains("This backup failed its drill");
             tab.click("drill");
             tab.await("Starting etcd");
             assertThat(tab.complaints()).isEmpty();

@@ -114,6 +114,7 @@ final class SampleFleet {
                         Optional.of(run.plus(Duration.ofDays(200))),
                         hasRecorder,
                         Optional.of(new ReportedVerdict(List.of(), protection(run, hasFailedDrill))),
+                        Optional.empty(),
                         Optional.empty())
                 .json();
     }

@@ -103,7 +103,7 @@ tests:
             exp_annotations:
               summary: bad has no recent good backup
               description: >-
-                The newest complete backup was made 1d 3h 0m 0s ago. See why with "jangada schedule status", and make one with "jangada
+                The latest backup was made 1d 3h 0m 0s ago. See why with "jangada schedule status", and make one with "jangada
                 backup create".
 
   # Prometheus gets nothing.

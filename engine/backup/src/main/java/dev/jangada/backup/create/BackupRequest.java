@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param selection which objects
  * @param isPart whether the selection was given for this backup only, so that it holds less than the cluster's regular
  *     backups
- * @param tags the user's tags
+ * @param tags the user's tags, and {@link dev.jangada.backup.format.NumberTag#KEEP_FOR}
  * @param warnings warnings of the caller to store with the backup, for example that the API could not be reached
  * @param tool the name and version of this program
  * @param workFolder directory for the temporary copy of etcd's snapshot, with enough free space

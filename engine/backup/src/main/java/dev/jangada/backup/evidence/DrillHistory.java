@@ -78,6 +78,11 @@ public record DrillHistory(List<EvidenceEntry> drills) {
         return own.failures().stream().findFirst().or(own::lastPassed).or(own::last);
     }
 
+    /** The drill that a backup has failed, unless it has passed one since. */
+    public Optional<EvidenceEntry> failureOf(Backup backup) {
+        return decidingFor(backup).filter(drill -> Verdict.of(drill) == Verdict.FAILED);
+    }
+
     /** Whether a drill with or without the user's check can clear a failure. Only a check can clear the failure of a check. */
     public static boolean canClear(boolean hasUserCheck, EvidenceEntry failure) {
         return hasUserCheck || !failure.userCheck().equals(Optional.of(Evidence.Verdict.FAILED));

@@ -72,7 +72,11 @@ public record Evidence(
         /** All backups up to this one were copied to a second repository. The first remark is its location. */
         COPY,
         /** A check of the repository found that it cannot be read completely, or, with a good verdict, that it can again. */
-        DAMAGE;
+        DAMAGE,
+        /** A user has pinned it. */
+        PIN,
+        /** A user has ended its pin. */
+        UNPIN;
 
         /** The word in tags and JSON. */
         public String word() {

@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param tool the program with its version
  * @param userCheck the result of the user's check, for a drill that ran one
  * @param isOfObjects whether it is a drill that only restored objects
+ * @param pinnedUntil the end of a pin that has one
  */
 public record EvidenceEntry(
         Id id,
@@ -43,7 +44,8 @@ public record EvidenceEntry(
         By by,
         String tool,
         Optional<Verdict> userCheck,
-        boolean isOfObjects) {
+        boolean isOfObjects,
+        Optional<Instant> pinnedUntil) {
 
     /** The tag of a drill of objects. */
     static final String OF_OBJECTS = "drill=objects";
@@ -57,6 +59,7 @@ public record EvidenceEntry(
     private static final String VERDICT = "verdict";
     private static final String TOOK = "took";
     private static final String USER_CHECK = "user-check";
+    private static final String PINNED_UNTIL = "pinned-until";
 
     /** Reads the summary from a snapshot document; empty if the snapshot is not evidence, or of an unknown kind. */
     public static Optional<EvidenceEntry> of(Id id, Snapshot snapshot) {
@@ -95,7 +98,8 @@ public record EvidenceEntry(
                     By.parse(snapshot.user()),
                     snapshot.program(),
                     Verdict.of(tags.getOrDefault(USER_CHECK, "")),
-                    snapshot.tags().contains(OF_OBJECTS)));
+                    snapshot.tags().contains(OF_OBJECTS),
+                    Optional.ofNullable(tags.get(PINNED_UNTIL)).map(Instant::parse)));
         } catch (DateTimeException | IllegalArgumentException notOurs) {
             // Tags of another program, or of a newer version.
             return Optional.empty();
@@ -135,5 +139,9 @@ public record EvidenceEntry(
         about.tree().ifPresent(tree -> tags.add(TREE + "=" + tree));
         userCheck.ifPresent(verdict -> tags.add(USER_CHECK + "=" + verdict.word()));
         return tags;
+    }
+
+    static List<String> pinTags(Optional<Instant> until) {
+        return until.map(end -> PINNED_UNTIL + "=" + end).stream().toList();
     }
 }

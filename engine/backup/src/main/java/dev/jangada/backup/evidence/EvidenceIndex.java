@@ -2,9 +2,11 @@ package dev.jangada.backup.evidence;
 
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.EvidenceRef;
 import dev.jangada.backup.retention.RetentionCandidate;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +23,7 @@ public final class EvidenceIndex {
     private final List<EvidenceEntry> entries;
     private final TrustedTime time;
     private final Map<String, EvidenceEntry> damage = new HashMap<>();
+    private final List<EvidenceEntry> pins;
 
     /**
      * Indexes evidence, in any order.
@@ -39,6 +42,9 @@ public final class EvidenceIndex {
                 .filter(entry -> entry.kind() == Kind.DAMAGE)
                 .forEach(entry -> damage.merge(
                         entry.about().id(), entry, (one, other) -> one.begun().isAfter(other.begun()) ? one : other));
+        this.pins = this.entries.stream()
+                .filter(entry -> entry.kind() == Kind.PIN || entry.kind() == Kind.UNPIN)
+                .toList();
     }
 
     /** All evidence, oldest first. */
@@ -68,6 +74,21 @@ public final class EvidenceIndex {
     /** Whether a backup is known to be damaged. */
     public boolean isDamaged(Backup backup) {
         return verification(backup).filter(entry -> !entry.good()).isPresent();
+    }
+
+    /** The last record that has pinned or unpinned a backup. Each is dated after the one before it, whatever the clock said. */
+    public Optional<EvidenceEntry> pinRecord(Backup backup) {
+        return pins.stream()
+                .filter(entry -> entry.about().isSameBackup(backup))
+                .max(Comparator.comparing(EvidenceEntry::begun));
+    }
+
+    /** The pin of a backup, if it has one at a time. */
+    public Optional<Pin> pin(Backup backup, Instant now) {
+        return pinRecord(backup)
+                .map(last -> Optional.of(new Pin(last.pinnedUntil(), true)).filter(_ -> last.kind() == Kind.PIN))
+                .orElseGet(() -> Pin.initial(backup))
+                .filter(pin -> pin.isActive(now));
     }
 
     /** The newest restore from a backup, good or bad. */

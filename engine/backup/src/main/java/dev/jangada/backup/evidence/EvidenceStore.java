@@ -11,6 +11,7 @@ import dev.jangada.repository.read.SnapshotTree;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,8 +87,22 @@ public final class EvidenceStore {
                                 + damaged.id().brief() + ".")),
                 Optional.empty(),
                 damaged.userCheck(),
-                Stream.concat(scope(damaged.isOfObjects()).stream(), CopyState.ownTags(snapshot).stream())
+                Stream.of(
+                                scope(damaged.isOfObjects()),
+                                CopyState.ownTags(snapshot),
+                                EvidenceEntry.pinTags(damaged.pinnedUntil()))
+                        .flatMap(List::stream)
                         .toList());
+    }
+
+    /**
+     * Stores that a backup is pinned or unpinned.
+     *
+     * @param until the end of a pin that has one
+     * @throws Problem if it cannot be stored
+     */
+    public Stored addPin(Evidence evidence, Optional<Instant> until) {
+        return add(evidence, Optional.empty(), Optional.empty(), EvidenceEntry.pinTags(until));
     }
 
     private static List<String> scope(boolean isOfObjects) {

@@ -3,7 +3,7 @@ package dev.jangada.backup.format;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The tags with a number that a snapshot gets when it is compared with the one before it. */
+/** The tags of a snapshot that have a number. */
 public enum NumberTag {
     /** The position in the order of writing, from 1. Dates cannot tell the order if a clock was wrong. */
     SEQUENCE("jangada-sequence="),
@@ -12,7 +12,9 @@ public enum NumberTag {
     /** By how many seconds the date of the backup is known to be too late. */
     CLOCK_ERROR("jangada-clock-error="),
     /** By how many seconds the clock was ahead of the API server's when the user confirmed that it is right. */
-    ACCEPTED_CLOCK_LEAD("jangada-accepted-clock-lead=");
+    ACCEPTED_CLOCK_LEAD("jangada-accepted-clock-lead="),
+    /** For how many seconds after its date a backup is {@link Pin pinned}. */
+    KEEP_FOR("jangada-keep-for=");
 
     private final String prefix;
 

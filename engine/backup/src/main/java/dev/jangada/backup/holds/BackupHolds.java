@@ -200,7 +200,7 @@ public final class BackupHolds {
     }
 
     /** Empty if it is damaged, absent or of a newer format, none of which may prevent a new backup. */
-    Optional<BackupManifest> manifest(Backup backup) {
+    public Optional<BackupManifest> manifest(Backup backup) {
         return manifests.computeIfAbsent(backup.id(), _ -> {
             try {
                 return Optional.of(reader.apply(backup));

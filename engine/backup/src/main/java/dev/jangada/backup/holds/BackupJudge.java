@@ -53,16 +53,23 @@ public final class BackupJudge {
      * @param isOtherCluster whether it was taken from another cluster that the user has not confirmed; what it has then replaces nothing
      */
     public static List<String> tags(
-            BackupHolds earlier, BackupManifest manifest, Circumstances circumstances, boolean isOtherCluster) {
-        return new BackupJudge(earlier, manifest, circumstances, isOtherCluster).judge();
+            BackupHolds earlier,
+            BackupManifest manifest,
+            Circumstances circumstances,
+            boolean isOtherCluster,
+            DeletionHolds.Comparison comparison) {
+        return new BackupJudge(earlier, manifest, circumstances, isOtherCluster).judge(comparison);
     }
 
-    private List<String> judge() {
+    private List<String> judge(DeletionHolds.Comparison comparison) {
         tags.add(NumberTag.SEQUENCE.of(NumberTag.sequence(lastTags) + 1));
         clock();
         etcd();
         hosts();
         objects();
+        if (!isOtherCluster && !circumstances.isNewCluster()) {
+            new DeletionHolds(earlier, holds, comparison).judge(circumstances.routineNamespaces());
+        }
         // After the comparison, so that the accepted change does not open the hold again.
         holds.replace(this::afterAcceptance);
         holds.expire(new ClockDoubt(holds.all()).certainly(now));

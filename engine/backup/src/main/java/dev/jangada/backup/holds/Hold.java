@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Something that newer backups lack, and its last good copy, which retention keeps.
  *
- * @param subject what is lacking, as the user names it in {@code backup create --accept}: one of the constants, {@code host:NAME} or
+ * @param subject what is lacking, as the user names it in {@code backup create --accept}: one of the constants, {@code host:NAME}, {@code namespace:NAME} or
  *     {@code NAMESPACE/PVC}
  * @param copy empty if there is none, for example for a host that could never be read
  */
@@ -32,6 +32,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     public static final String CHANGES = "changes";
 
     private static final String HOST_PREFIX = "host:";
+    private static final String NAMESPACE_PREFIX = "namespace:";
     private static final int TAG_FIELDS = 5;
 
     /**
@@ -66,6 +67,18 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
         return subject.startsWith(HOST_PREFIX)
                 ? Optional.of(subject.substring(HOST_PREFIX.length()))
                 : Optional.empty();
+    }
+
+    /** The subject for what was deleted in a namespace, or with it. */
+    public static String ofNamespace(String name) {
+        return NAMESPACE_PREFIX + name;
+    }
+
+    /** The name of the namespace, if the subject is one. */
+    public Optional<String> namespace() {
+        return Optional.of(subject)
+                .filter(_ -> subject.startsWith(NAMESPACE_PREFIX))
+                .map(_ -> subject.substring(NAMESPACE_PREFIX.length()));
     }
 
     /** Whether the subject is a PVC or a database dump. */
@@ -106,9 +119,11 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                     case ETCD -> LocalizedMessage.of(HoldMessage.THE_ETCD);
                     case HOSTS -> LocalizedMessage.of(HoldMessage.THE_HOSTS);
                     default ->
-                        LocalizedMessage.of(
-                                isVolume() ? HoldMessage.THE_VOLUME : HoldMessage.THE_HOST,
-                                hostName().orElse(subject));
+                        namespace()
+                                .map(name -> LocalizedMessage.of(HoldMessage.THE_NAMESPACE, name))
+                                .orElseGet(() -> LocalizedMessage.of(
+                                        isVolume() ? HoldMessage.THE_VOLUME : HoldMessage.THE_HOST,
+                                        hostName().orElse(subject)));
                 });
     }
 

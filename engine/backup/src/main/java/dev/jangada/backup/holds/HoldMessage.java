@@ -29,5 +29,8 @@ enum HoldMessage implements Message {
     CHECK_DISK,
     EXPIRES,
     RELEASE,
-    RECORDER_SILENT
+    RECORDER_SILENT,
+    NAMESPACE_DELETED,
+    OBJECTS_DELETED,
+    THE_NAMESPACE
 }

@@ -25,6 +25,10 @@ public enum HoldReason {
     TRANSIENT(false, 30, HoldMessage.TRANSIENT),
     /** A new PVC has the name and the files of the old one. */
     RECREATED(false, 30, HoldMessage.RECREATED),
+    /** A namespace is gone. */
+    NAMESPACE_DELETED(false, 14, HoldMessage.NAMESPACE_DELETED),
+    /** A namespace has lost a PVC, or many objects. */
+    OBJECTS_DELETED(false, 14, HoldMessage.OBJECTS_DELETED),
     /** Either no backup was made for a long time, or all clocks have jumped. */
     TIME_JUMP(false, 7, HoldMessage.TIME_JUMP),
     /** The recorder is dead, which has an alarm of its own. This hold follows from the change log, and is not stored. */

@@ -3,10 +3,15 @@ package dev.jangada.backup.incident;
 import dev.jangada.backup.incident.WrittenObjects.Known;
 import dev.jangada.etcd.storage.mvcc.Change;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds mass deletions in the changes of one timeline, in bounded memory. It decides from the changes, their times and the {@link ObjectCounts} alone, so the live
@@ -14,18 +19,24 @@ import java.util.function.Consumer;
  */
 final class IncidentDetector {
 
+    private static final int MAX_FOLLOWED = 100;
+
     private final String timeline;
     private final Exclusions exclusions;
     private final Consumer<Incident> reported;
     private final Consumer<Incident> ended;
     private final ObjectLocator names = new ObjectLocator();
     private final WrittenObjects written = new WrittenObjects();
+    private final OwnDeletions own = new OwnDeletions();
     private final RecentDeletions recent = new RecentDeletions();
     private final ObjectCounts counts = new ObjectCounts();
     private final NamespaceLosses losses = new NamespaceLosses(counts);
 
     /** Oldest first. Only the last one can be unreported. */
     private final List<IncidentDraft> open = new ArrayList<>();
+
+    /** The last incidents that have ended, whose objects may be created again. */
+    private final Deque<IncidentDraft> past = new ArrayDeque<>();
 
     /**
      * Creates a detector.
@@ -52,6 +63,9 @@ final class IncidentDetector {
     Optional<ObjectName> accept(Change change) {
         advanceTo(change.time());
         Optional<ObjectName> object = names.of(change);
+        if (object.isEmpty()) {
+            own.accept(change);
+        }
         object.filter(name -> !exclusions.excludesNamespaceOf(name)).ifPresent(name -> accept(name, change));
         return object;
     }
@@ -60,6 +74,8 @@ final class IncidentDetector {
         if (change.version() == 1) {
             written.created(object);
             losses.created(object, change.time());
+            open.forEach(draft -> draft.created(object, change.time()));
+            past.forEach(draft -> draft.created(object, change.time()));
         }
         if (RoutineObjects.isInEveryNamespace(object)) {
             // This confirms that an encrypted update of the namespace has marked it.
@@ -96,6 +112,9 @@ final class IncidentDetector {
 
     private void deleted(Deletion deletion, Known known) {
         counts.add(deletion.object(), deletion.revision(), -1);
+        if (own.includes(deletion) && containing(deletion.object()).isEmpty()) {
+            return;
+        }
         if (deletion.object().isContainer()) {
             containerMarked(deletion);
             return;
@@ -167,6 +186,10 @@ final class IncidentDetector {
             if (draft.hasEnded(now)) {
                 drafts.remove();
                 ended.accept(draft.end());
+                past.add(draft);
+                if (past.size() > MAX_FOLLOWED) {
+                    past.remove();
+                }
             }
         }
     }
@@ -177,5 +200,14 @@ final class IncidentDetector {
                 .filter(draft -> draft.isReported() || !draft.isEmpty())
                 .map(draft -> draft.asOf(now))
                 .toList();
+    }
+
+    /** When most objects of an incident existed again, by its ID. */
+    Map<String, Instant> restored() {
+        var times = new HashMap<String, Instant>();
+        Stream.concat(past.stream(), open.stream())
+                .forEach(draft ->
+                        draft.restored().ifPresent(time -> times.put(draft.end().id(), time)));
+        return times;
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,6 +30,8 @@ final class IncidentDraft {
     /** A finalizer can block a namespace for ever. */
     static final Duration MAX_DURATION = Duration.ofMinutes(15);
 
+    private static final int MAX_SAMPLE = 200;
+
     private static final String VOLUMES = "persistentvolumes";
     private static final String CLAIMS = "persistentvolumeclaims";
 
@@ -40,6 +43,11 @@ final class IncidentDraft {
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private final SortedSet<String> namespaces = new TreeSet<>();
     private final SortedSet<String> clusterResources = new TreeSet<>();
+    /** Those of the first deleted objects that were not created again. */
+    private final Set<ObjectName> absent = new HashSet<>();
+
+    private int sampled;
+    private Optional<Instant> restored = Optional.empty();
     private Stamp first;
     private Instant last;
 
@@ -72,6 +80,7 @@ final class IncidentDraft {
     void addContainer(Deletion deletion) {
         ObjectName container = deletion.object();
         terminating.add(container);
+        sample(container);
         if (container.isNamespace()) {
             deletedNamespaces.add(container.name());
             namespaces.add(container.name());
@@ -106,10 +115,35 @@ final class IncidentDraft {
             clusterResources.add(object.resource());
         }
         hasObjects = true;
+        // A restored PVC may get a volume with another name.
+        if (!RoutineObjects.isRoutine(object) && !isVolumeOfClaim(object)) {
+            sample(object);
+        }
         if (!RoutineObjects.isManaged(object) || terminating.contains(object.itsDefinition())) {
             counts.merge(object.resource(), 1L, Long::sum);
         }
         extendTo(deletion);
+    }
+
+    private void sample(ObjectName object) {
+        if (sampled < MAX_SAMPLE && absent.add(object)) {
+            sampled++;
+            restored = Optional.empty();
+        }
+    }
+
+    /** Notes that an object was created. Three quarters are enough, because operators give some objects new names. */
+    void created(ObjectName object, Instant time) {
+        if (absent.remove(object)
+                && absent.size() * 4 <= sampled
+                && absent.stream().noneMatch(ObjectName::isContainer)) {
+            restored = Optional.of(time);
+        }
+    }
+
+    /** When the deleted objects existed again. */
+    Optional<Instant> restored() {
+        return restored;
     }
 
     private void extendTo(Deletion deletion) {

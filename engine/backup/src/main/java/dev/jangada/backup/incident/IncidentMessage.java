@@ -22,5 +22,6 @@ public enum IncidentMessage implements Message {
     NOTIFICATION_ADVICE,
     NOT_RESUMED,
     DETECTED,
-    NOT_COUNTED
+    NOT_COUNTED,
+    RESTORED
 }

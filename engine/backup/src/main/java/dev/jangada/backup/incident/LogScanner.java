@@ -50,6 +50,7 @@ public final class LogScanner {
         scans.keySet().removeIf(id -> log.timeline(id).isEmpty());
         var incidents = new ArrayList<Incident>();
         var changes = new TreeMap<Instant, Long>();
+        var restored = new HashMap<String, Instant>();
         var damage = new ArrayList<>(log.warnings());
         for (Timeline timeline : log.timelines()) {
             // A gap is filled if a recorder uploads its files late.
@@ -67,10 +68,11 @@ public final class LogScanner {
                     .filter(incident -> earlier.stream().noneMatch(other -> isSame(incident, other)))
                     .forEach(incidents::add);
             scan.changes.forEach((slot, count) -> changes.merge(slot, count, Math::max));
+            restored.putAll(scan.detector.restored());
             scan.reader.damage().ifPresent(damage::add);
         }
         incidents.sort(Comparator.comparing(Incident::started).reversed());
-        return new LogSummary(log, since, incidents, changes, damage);
+        return new LogSummary(log, since, incidents, restored, changes, damage);
     }
 
     /** Two recorders that start at the same time record one history in two timelines. */

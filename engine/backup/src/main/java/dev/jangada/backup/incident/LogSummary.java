@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ import java.util.Optional;
  *
  * @param since the beginning of the period that was read
  * @param incidents newest first
+ * @param restorations when the objects of an incident existed again, by its ID
  * @param changes the number of changes to objects by the beginning of their {@link #SLOT}, without Events, Leases and the like
  * @param damage what could not be read; incidents may be missing then
  */
@@ -31,6 +33,7 @@ public record LogSummary(
         ChangeLog log,
         Instant since,
         List<Incident> incidents,
+        Map<String, Instant> restorations,
         NavigableMap<Instant, Long> changes,
         List<Problem> damage) {
 
@@ -39,6 +42,7 @@ public record LogSummary(
 
     public LogSummary {
         incidents = List.copyOf(incidents);
+        restorations = Map.copyOf(restorations);
         changes = Collections.unmodifiableNavigableMap(changes);
         damage = List.copyOf(damage);
     }
@@ -107,6 +111,11 @@ public record LogSummary(
                         .filter(first -> PrintedTime.means(time, first.time()))
                         .findFirst())
                 .or(() -> recorded);
+    }
+
+    /** When most of the objects of an incident had been created again, by a restore or otherwise. */
+    public Optional<Instant> restored(Incident incident) {
+        return Optional.ofNullable(restorations.get(incident.id()));
     }
 
     /** Whether a backup and the changes after it lead to the last good moment of an incident. */

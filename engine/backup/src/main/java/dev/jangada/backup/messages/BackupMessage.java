@@ -78,5 +78,9 @@ public enum BackupMessage implements Message {
     TOKEN_NOT_TRIED,
     SQLITE_NOT_ETCD,
     DATASTORE_MISSED,
-    K0S_WITHOUT_ARCHIVE
+    K0S_WITHOUT_ARCHIVE,
+    TAG_OR_ID,
+    TAG_OF_CLUSTERS,
+    TAG_REPEATED,
+    PINNED_STAYS
 }

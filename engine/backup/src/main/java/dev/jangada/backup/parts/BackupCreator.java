@@ -9,6 +9,7 @@ import dev.jangada.backup.format.BackupManifestJson;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
+import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.holds.BackupJudge;
@@ -16,6 +17,8 @@ import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.hosts.HostFilesCapture;
 import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.backup.read.BackupSource;
+import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.concurrent.Background;
 import dev.jangada.kube.model.Gap;
 import dev.jangada.problem.ExitCode;
@@ -30,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** Creates one backup: reads etcd and the API, and writes a snapshot of the repository. */
@@ -69,7 +73,8 @@ public final class BackupCreator {
      */
     public static CreatedBackup create(BackupRequest request, Supplier<Earlier> earlier) {
         for (String tag : request.tags()) {
-            if (Backup.isOwn(tag) || tag.isBlank() || tag.contains(",")) {
+            boolean isPin = NumberTag.KEEP_FOR.in(List.of(tag)).isPresent();
+            if ((Backup.isOwn(tag) && !isPin) || tag.isBlank() || tag.contains(",")) {
                 throw new Problem(ExitCode.USAGE, BackupMessage.BAD_TAG, tag);
             }
         }
@@ -201,14 +206,37 @@ public final class BackupCreator {
                         uid,
                         ClusterHistory.isCluster(uid) && clusterWarning(uid).isEmpty())
                 .text());
+        request.tags().stream().filter(tag -> !tags.contains(tag)).forEach(tags::add);
         if (!request.isPart() || request.selection().isAll()) {
+            // The ID of the snapshot depends on the tags, and reading its objects needs only the tree.
+            var unsaved = new Backup(tree, snapshot(tree, manifest, tags));
             tags.addAll(BackupJudge.tags(
                     earlier.holds(),
                     manifest,
                     circumstances(inputs),
-                    clusterWarning(uid).isPresent()));
+                    clusterWarning(uid).isPresent(),
+                    (before, namespaces) -> losses(before, unsaved, manifest, namespaces)));
         }
-        request.tags().stream().filter(tag -> !tags.contains(tag)).forEach(tags::add);
+        return snapshot(tree, manifest, tags);
+    }
+
+    private Optional<SortedMap<String, DeletedObjects.Loss>> losses(
+            Backup before, Backup unsaved, BackupManifest manifest, List<String> namespaces) {
+        try {
+            // What a partial backup could not read has not come back.
+            return earlier.holds()
+                    .manifest(before)
+                    .filter(_ -> namespaces.isEmpty() || manifest.complete())
+                    .map(its -> DeletedObjects.between(
+                            new BackupSource(repository, before, its),
+                            new BackupSource(repository, unsaved, manifest),
+                            namespaces));
+        } catch (Problem mustNotPreventTheBackup) {
+            return Optional.empty();
+        }
+    }
+
+    private Snapshot snapshot(Id tree, BackupManifest manifest, List<String> tags) {
         return new Snapshot(
                 manifest.asOf(),
                 tree,

@@ -298,7 +298,8 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 case VOLUMES -> "volumes list";
                 case CONTINUOUS_BACKUP, SCHEDULE -> "schedule status";
                 case VERIFICATION -> last.isEmpty() ? "backup verify latest" : "repository check --read-data";
-                case DRILL, SECOND_COPY -> "backup evidence";
+                case DRILL -> "backup evidence --drill latest";
+                case SECOND_COPY -> "backup copy";
                 case OBJECT_LOCK -> "repository protect";
                 case NOTIFICATIONS -> "notify test";
             };

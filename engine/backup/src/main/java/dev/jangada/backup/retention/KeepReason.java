@@ -1,5 +1,6 @@
 package dev.jangada.backup.retention;
 
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
 import java.util.Locale;
 import java.util.Set;
@@ -38,6 +39,16 @@ public sealed interface KeepReason {
         @Override
         public String in(Locale locale) {
             return RetentionMessage.KEPT_TAGGED.in(locale, String.join(",", new TreeSet<>(tags)));
+        }
+    }
+
+    /** It is pinned. */
+    record Pinned(Pin pin) implements KeepReason {
+        @Override
+        public String in(Locale locale) {
+            return pin.until()
+                    .map(end -> RetentionMessage.KEPT_PINNED_UNTIL.in(locale, end))
+                    .orElseGet(() -> RetentionMessage.KEPT_PINNED.in(locale));
         }
     }
 

@@ -32,7 +32,9 @@ enum RetentionMessage implements Message {
     KEPT_DOUBTFUL_CLOCK,
     HELD_STAYS,
     KEPT_LAST_MOMENT,
-    KEPT_BY_ARRIVAL;
+    KEPT_BY_ARRIVAL,
+    KEPT_PINNED,
+    KEPT_PINNED_UNTIL;
 
     /** The name of a period. */
     static RetentionMessage of(RetentionPeriod bucket) {

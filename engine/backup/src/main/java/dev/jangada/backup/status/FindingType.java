@@ -166,6 +166,8 @@ public enum FindingType {
     /** A note, because that may be wanted on a workstation. */
     TIMER_NEEDS_LOGIN(note(BACKUPS).of(Layer.SCHEDULE)),
     NOTIFICATIONS_UNSENT(degraded(BACKUPS).of(Layer.NOTIFICATIONS)),
+    /** An incident, so that every verdict mentions it. */
+    SCHEDULE_PAUSED(note(BACKUPS).incident()),
     RUN_WARNED(note(BACKUPS)),
     RUNS_UNKNOWN(note(BACKUPS)),
 
@@ -210,6 +212,9 @@ public enum FindingType {
     NAMESPACES_GONE(note(OBJECTS).incident()),
     NAMESPACES_TERMINATING(note(OBJECTS).incident()),
     OBJECTS_GONE(note(OBJECTS).incident()),
+    /** No incident, because it stays for days, and the deletion is often intended. */
+    NAMESPACES_DELETED_EARLIER(note(OBJECTS)),
+    OBJECTS_DELETED_EARLIER(note(OBJECTS)),
     OBJECTS_UNKNOWN(note(OBJECTS).unknown()),
     RESTORE_INTERRUPTED(degraded(RESTORES).incident().notifies(Topic.CLUSTER, "restores")),
     RESTORES_UNKNOWN(note(RESTORES).unknown()),

@@ -1,11 +1,13 @@
 package dev.jangada.backup.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LastGoodMoment;
 import dev.jangada.backup.read.BackupSource;
+import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.backup.status.StatusRequest.Api;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.kube.model.Glob;
@@ -15,20 +17,24 @@ import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ObjectSink;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
-import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.Selection;
-import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,22 +45,10 @@ final class MissingObjectsCheck {
 
     private static final GroupKind NAMESPACE = new GroupKind("", "Namespace");
 
-    /** Kinds whose objects come and go in normal operation. They are often the largest lists too. */
-    private static final Set<GroupKind> SHORT_LIVED = Set.of(
-            new GroupKind("", "Pod"),
-            new GroupKind("", "Endpoints"),
-            new GroupKind("", "Node"),
-            new GroupKind("apps", "ReplicaSet"),
-            new GroupKind("apps", "ControllerRevision"),
-            new GroupKind("batch", "Job"),
-            new GroupKind("discovery.k8s.io", "EndpointSlice"));
-
-    /** Calico keeps an IPAM handle for each Pod, without an owner reference. */
-    private static final String CALICO_IPAM_HANDLES = "ipamhandles.crd.projectcalico.org";
-
     private static final int PARALLEL_LISTS = 4;
 
-    private static final Sanitizer SANITIZER = new Sanitizer(SanitizeOptions.NONE, _ -> true);
+    /** Limits the time that it takes to compare the backups from before earlier deletions. */
+    private static final int MAX_HELD_BACKUPS = 5;
 
     private final Backup backup;
     private final boolean isRecorded;
@@ -65,23 +59,74 @@ final class MissingObjectsCheck {
     private final Map<String, Long> byNamespace = new HashMap<>();
     private @Nullable Problem incomplete;
 
+    private final List<MissingObjects.Earlier> earlier = new ArrayList<>();
+    private final Optional<RecorderStatus> recorder;
+    private final Selection selection;
+    private final Map<GroupKind, Set<NamespacedName>> liveNames = new ConcurrentHashMap<>();
+
     MissingObjectsCheck(Backup backup, Optional<RecorderStatus> recorder) {
+        this(backup, recorder, Selection.ALL);
+    }
+
+    private MissingObjectsCheck(Backup backup, Optional<RecorderStatus> recorder, Selection selection) {
         this.backup = backup;
+        this.recorder = recorder;
+        this.selection = selection;
         this.isRecorded = recorder.filter(known -> known.storedUpTo().time().isAfter(backup.time()))
                 .isPresent();
     }
 
-    /** Compares everything. A kind that cannot be read does not stop the others. */
-    MissingObjects run(Repository repository, BackupSource stored, Api cluster) {
+    /**
+     * Compares everything. A kind that cannot be read does not stop the others.
+     *
+     * @param holds the open holds, which name the backups from before earlier deletions
+     */
+    MissingObjects run(Repository repository, BackupSource stored, Api cluster, List<Hold> holds) {
         attempt(() -> namespaces(stored, cluster.source()));
         attempt(() -> findLastGood(repository));
+        objects(stored, cluster, liveNames);
+        holds.stream()
+                .filter(hold -> hold.namespace().isPresent() && hold.copy().isPresent())
+                .sorted(Comparator.comparing(Hold::since).reversed())
+                .collect(Collectors.groupingBy(
+                        hold -> hold.copy().orElseThrow().time(), LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .limit(MAX_HELD_BACKUPS)
+                .forEach(held ->
+                        attempt(() -> compareHeld(new Backups(repository), held.getKey(), held.getValue(), cluster)));
+        return result();
+    }
+
+    private void compareHeld(Backups backups, Instant time, List<Hold> holds, Api cluster) {
+        Optional<Backup> held = backups.list(Optional.of(backup.cluster())).stream()
+                .filter(each -> each.time().equals(time) && !each.equals(backup))
+                .findFirst();
+        // A damaged one has a finding of its own, and stays in the list of holds.
+        if (held.flatMap(backups::manifestIfIntact).isEmpty()) {
+            return;
+        }
+        List<Glob> names = holds.stream()
+                .flatMap(hold -> hold.namespace().stream())
+                .map(Glob::of)
+                .toList();
+        var check = new MissingObjectsCheck(held.get(), recorder, Selection.ALL.withNamespaces(names, List.of()));
+        try (BackupSource stored = backups.open(held.get())) {
+            check.namespaces(stored, cluster.source());
+            check.objects(stored, cluster, liveNames);
+        }
+        synchronized (this) {
+            earlier.add(new MissingObjects.Earlier(holds, check.result()));
+        }
+    }
+
+    private void objects(BackupSource stored, Api cluster, Map<GroupKind, Set<NamespacedName>> known) {
         List<ResourceKind> kinds = stored.manifest().kinds().stream()
                 .filter(kind -> kind.objects() > 0)
                 .map(BackedUpKind::kind)
-                .filter(MissingObjectsCheck::isCompared)
+                .filter(kind -> DeletedObjects.isCompared(kind) && (kind.namespaced() || selection.isAll()))
                 .toList();
-        Workers.forEach(kinds, PARALLEL_LISTS, kind -> attempt(() -> objects(stored, cluster, kind)));
-        return result();
+        Workers.forEach(kinds, PARALLEL_LISTS, kind -> attempt(() -> objects(stored, cluster, kind, known)));
     }
 
     /** What was found until the comparison failed or ran out of time. */
@@ -99,7 +144,8 @@ final class MissingObjectsCheck {
                 byNamespace,
                 isRecorded,
                 lastGood,
-                Optional.ofNullable(incomplete));
+                Optional.ofNullable(incomplete),
+                earlier);
     }
 
     private void attempt(Runnable comparison) {
@@ -117,19 +163,13 @@ final class MissingObjectsCheck {
         }
     }
 
-    private static boolean isCompared(ResourceKind kind) {
-        return !kind.groupKind().equals(NAMESPACE)
-                && !SHORT_LIVED.contains(kind.groupKind())
-                && !Sanitizer.isTransient(kind.groupKind())
-                && !kind.resourceName().equals(CALICO_IPAM_HANDLES);
-    }
-
     private void namespaces(BackupSource stored, ObjectSource cluster) {
         stored.kinds().find(NAMESPACE).ifPresent(kind -> {
             var isTerminating = new HashMap<String, Boolean>();
-            var _ = cluster.read(kind, Selection.ALL, live -> isTerminating.put(live.name(), isBeingDeleted(live)));
-            var _ = stored.read(kind, Selection.ALL, before -> {
-                if (!isBeingDeleted(before)) {
+            var _ = cluster.read(
+                    kind, selection, live -> isTerminating.put(live.name(), DeletedObjects.isBeingDeleted(live)));
+            var _ = stored.read(kind, selection, before -> {
+                if (!DeletedObjects.isBeingDeleted(before)) {
                     addNamespace(before.name(), isTerminating.get(before.name()));
                 }
             });
@@ -158,7 +198,8 @@ final class MissingObjectsCheck {
         }
     }
 
-    private void objects(BackupSource stored, Api cluster, ResourceKind kind) {
+    private void objects(
+            BackupSource stored, Api cluster, ResourceKind kind, Map<GroupKind, Set<NamespacedName>> known) {
         Optional<ResourceKind> served = cluster.source().kinds().find(kind.groupKind());
         if (served.isEmpty()) {
             // An API group that did not answer has not lost its objects.
@@ -168,8 +209,11 @@ final class MissingObjectsCheck {
                         throw gap.problem();
                     });
         }
-        Set<NamespacedName> live = served.map(cluster.names()).orElse(Set.of());
-        var _ = stored.read(kind, Selection.ALL, new ObjectSink() {
+        Set<NamespacedName> live = Optional.ofNullable(known.get(kind.groupKind()))
+                .or(() -> served.map(cluster.names()))
+                .orElse(Set.of());
+        known.put(kind.groupKind(), live);
+        var _ = stored.read(kind, selection, new ObjectSink() {
             @Override
             public boolean needs(NamespacedName name, byte[] sha256) {
                 return isMissing(name, live);
@@ -177,7 +221,7 @@ final class MissingObjectsCheck {
 
             @Override
             public void accept(KubeObject object) {
-                if (isMissing(NamespacedName.of(object), live) && !isManaged(object)) {
+                if (isMissing(NamespacedName.of(object), live) && !DeletedObjects.isManaged(object)) {
                     add(kind, object);
                 }
             }
@@ -191,25 +235,5 @@ final class MissingObjectsCheck {
     private synchronized void add(ResourceKind kind, KubeObject object) {
         byKind.merge(kind.resourceName(), 1L, Long::sum);
         byNamespace.merge(object.namespace(), 1L, Long::sum);
-    }
-
-    /** Whether something else decides how long an object exists: its owner, the control plane, its PVC, or the history limit of Helm. */
-    private static boolean isManaged(KubeObject object) {
-        JsonNode tree = object.tree();
-        // A PVC that its StatefulSet has deleted counts, because its data is gone.
-        boolean isPvc = object.kind().equals("PersistentVolumeClaim");
-        return tree.path("metadata")
-                        .path("ownerReferences")
-                        .valueStream()
-                        .anyMatch(
-                                owner -> !(isPvc && owner.path("kind").asText().equals("StatefulSet")))
-                || isBeingDeleted(object)
-                || tree.path("spec").has("claimRef")
-                || tree.path("type").asText().equals("helm.sh/release.v1")
-                || SANITIZER.derivedReason(object).isPresent();
-    }
-
-    private static boolean isBeingDeleted(KubeObject object) {
-        return object.tree().path("metadata").hasNonNull("deletionTimestamp");
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LastGoodMoment;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.ExitCode;
@@ -10,20 +11,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports what was deleted since the newest backup. These are notes: the cluster works, and the deletion may be intended. */
+/** Reports what was deleted since the newest backup, or shortly before it. These are notes: the cluster works, and the deletion may be intended. */
 final class MissingObjectsFindings {
-
-    /** Fewer missing objects are everyday work. */
-    private static final int MANY_OBJECTS = 10;
 
     /** Limits the findings about namespaces that were deleted one by one. */
     private static final int MAX_MOMENTS = 5;
-
-    /** A single missing object of these kinds takes data with it. */
-    private static final List<String> KINDS_WITH_DATA =
-            List.of("persistentvolumeclaims", "customresourcedefinitions.apiextensions.k8s.io");
 
     private final MissingObjects missing;
     private final NextCommand next;
@@ -44,11 +39,38 @@ final class MissingObjectsFindings {
         report.bySource(missing.terminatingNamespaces())
                 .map(report::terminating)
                 .forEach(findings::add);
-        if (missing.objects() >= MANY_OBJECTS || KINDS_WITH_DATA.stream().anyMatch(missing.byKind()::containsKey)) {
+        if (missing.isSignificant()) {
             findings.add(report.objects());
+        }
+        for (MissingObjects.Earlier earlier : missing.earlier()) {
+            var held = new MissingObjectsFindings(earlier.missing(), next);
+            held.earlier(FindingType.NAMESPACES_DELETED_EARLIER, earlier, earlier.goneNamespaces())
+                    .ifPresent(findings::add);
+            held.earlier(FindingType.OBJECTS_DELETED_EARLIER, earlier, earlier.incompleteNamespaces())
+                    .ifPresent(findings::add);
         }
         missing.incomplete().map(report::incomplete).ifPresent(findings::add);
         return findings;
+    }
+
+    private Optional<StatusFinding> earlier(FindingType type, MissingObjects.Earlier earlier, List<String> names) {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        Stream<String> accept = names.stream().flatMap(name -> Stream.of("--accept", Hold.ofNamespace(name)));
+        return Optional.of(StatusFinding.of(
+                        type,
+                        names.size(),
+                        StatusEvaluator.some(names),
+                        source,
+                        time,
+                        next.line("jangada", "restore", "--from", source, "-n", String.join(",", names)),
+                        newerStateHint("backup", "incidents"),
+                        StatusEvaluator.seconds(
+                                earlier.holds().getFirst().until().orElseThrow()),
+                        next.line(Stream.concat(Stream.of("jangada", "backup", "create"), accept)
+                                .toArray(String[]::new)))
+                .with(new NextStep.RestoreNamespaces(source, names)));
     }
 
     /**

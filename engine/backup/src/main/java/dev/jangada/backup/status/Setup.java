@@ -3,11 +3,13 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.backup.schedule.RunStatusFile;
+import dev.jangada.backup.schedule.SchedulePause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What the settings and the state of this machine say about the protection of a cluster.
@@ -18,6 +20,7 @@ import java.util.function.Function;
  * @param volumeRuns the status file of scheduled volume backups, if they are enabled
  * @param pendingHooks returns the Pods whose post hook a volume backup has left, for the UID of the cluster if that is known
  * @param copies the copies in the settings
+ * @param pause the last pause of the schedule, once the repository has been read
  */
 public record Setup(
         boolean hasTargets,
@@ -25,7 +28,8 @@ public record Setup(
         Optional<String> loginNeeded,
         Optional<RunStatusFile> volumeRuns,
         Function<Optional<String>, List<String>> pendingHooks,
-        Copies copies) {
+        Copies copies,
+        Supplier<Optional<SchedulePause>> pause) {
     /**
      * The copies that this machine is responsible for.
      *
@@ -43,5 +47,6 @@ public record Setup(
             Optional.empty(),
             Optional.empty(),
             _ -> List.of(),
-            new Copies(List.of(), AgeLimit.fixed(Duration.ZERO), _ -> Optional.empty()));
+            new Copies(List.of(), AgeLimit.fixed(Duration.ZERO), _ -> Optional.empty()),
+            Optional::empty);
 }

@@ -172,7 +172,11 @@ final class StatusCheck {
                         timeLeft(),
                         () -> {
                             try (BackupSource stored = new Backups(repository.join()).open(backup.get())) {
-                                return check.run(repository.join(), stored, cluster.join());
+                                return check.run(
+                                        repository.join(),
+                                        stored,
+                                        cluster.join(),
+                                        backups.map(BackupStatus::holds).orElse(List.of()));
                             } catch (Problem unreadable) {
                                 return check.stopped(unreadable);
                             }

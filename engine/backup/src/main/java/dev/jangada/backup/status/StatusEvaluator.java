@@ -395,8 +395,16 @@ final class StatusEvaluator {
         }
     }
 
-    /** Reports a timer that stops at logout. */
+    /** Reports a paused schedule, and a timer that stops at logout. */
     void timer() {
+        order.setup()
+                .pause()
+                .get()
+                .filter(pause -> pause.isActive(now))
+                .ifPresent(pause -> add(
+                        FindingType.SCHEDULE_PAUSED,
+                        seconds(pause.until()),
+                        order.next().line("jangada", "schedule", "resume")));
         order.setup().loginNeeded().ifPresent(user -> add(FindingType.TIMER_NEEDS_LOGIN, user));
     }
 

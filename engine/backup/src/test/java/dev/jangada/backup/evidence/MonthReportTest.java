@@ -64,7 +64,8 @@ class MonthReportTest {
                 new By("ana", "raft"),
                 "jangada",
                 Optional.empty(),
-                false));
+                false,
+                Optional.empty()));
     }
 
     @Test

@@ -118,13 +118,14 @@ final class BackupHoldsTest {
 
     private void accept(String subject) {
         Circumstances usual = circumstances;
-        circumstances = new Circumstances(Set.of(subject), usual.skipped(), usual.unreachable(), usual.clockLead());
+        circumstances =
+                new Circumstances(Set.of(subject), usual.skipped(), usual.unreachable(), usual.clockLead(), List.of());
         nights(1);
         circumstances = usual;
     }
 
     private void clockAheadBy(int days) {
-        circumstances = new Circumstances(Set.of(), Set.of(), Set.of(), Optional.of(Duration.ofDays(days)));
+        circumstances = new Circumstances(Set.of(), Set.of(), Set.of(), Optional.of(Duration.ofDays(days)), List.of());
     }
 
     private void backUp() {
@@ -132,7 +133,7 @@ final class BackupHoldsTest {
         var tags = new ArrayList<>(List.of(
                 Backup.TAG, manifest.complete() ? Backup.COMPLETE : Backup.INCOMPLETE, new UidTag("uid", true).text()));
         if (isJudged) {
-            tags.addAll(BackupJudge.tags(holds(), manifest, circumstances, false));
+            tags.addAll(BackupJudge.tags(holds(), manifest, circumstances, false, DeletionHolds.Comparison.NONE));
         }
         var paths = new ArrayList<>(withEtcd ? List.of(Backup.ETCD_PATH) : List.of());
         if (hosts.values().stream().anyMatch(bytes -> bytes > 0)) {
@@ -278,7 +279,7 @@ final class BackupHoldsTest {
         withEtcd = false;
         circumstances = Circumstances.NONE.withUnreachable(Hold.ETCD);
         nights(1);
-        circumstances = new Circumstances(Set.of(), Set.of(Hold.ETCD), Set.of(), Optional.empty());
+        circumstances = new Circumstances(Set.of(), Set.of(Hold.ETCD), Set.of(), Optional.empty(), List.of());
         nights(1);
         assertThat(open()).containsExactly("etcd unread 0");
     }

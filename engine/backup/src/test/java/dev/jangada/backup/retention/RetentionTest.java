@@ -68,7 +68,7 @@ class RetentionTest {
         assertThat(kept(plan(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 2))))
                 .containsExactly("a-27cp", "a-26cq", "a-25cpv", "a-24c", "a-23c");
         assertThatThrownBy(() -> retention().remove(Set.of("a-24c"), false))
-                .hasMessageContaining("newest complete backup of a");
+                .hasMessageContaining("newest backup of a that has all objects");
         assertThat(retention().remove(Set.of("a-27cp", "a-25cpv"), false).removed())
                 .hasSize(2);
     }
@@ -179,7 +179,7 @@ class RetentionTest {
         cluster("a", "27c", "26cv", "25c", "24cv");
         cluster("b", "20i");
         assertRefused("a-26cv", "newest verified backup of a");
-        assertRefused("a-27c", "newest complete backup of a");
+        assertRefused("a-27c", "newest backup of a that has all objects");
         assertRefused("b-20i", "last backup of b");
         assertThat(kept(retention().remove(Set.of("a-24cv"), false))).hasSize(4);
         assertThat(retention().remove(Set.of("a-26cv", "b-20i"), true).snapshotsToRemove())

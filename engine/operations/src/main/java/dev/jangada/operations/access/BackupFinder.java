@@ -60,12 +60,15 @@ public record BackupFinder(UserSetup user, Optional<String> cluster) {
     /**
      * The backup with an ID.
      *
-     * @param id an ID, the beginning of one, or {@code latest}
+     * @param id an ID, the beginning of one, a tag, or {@code latest}
      * @param allClusters whether {@code latest} is the latest of all clusters
      * @throws Problem if there is no such backup
      */
     public Backup find(Backups backups, String id, boolean allClusters) {
-        Optional<String> whose = id.equals(Backups.LATEST) && !allClusters ? clusterIn(backups) : Optional.empty();
+        Optional<String> whose = Optional.empty();
+        if (!allClusters) {
+            whose = id.equals(Backups.LATEST) ? clusterIn(backups) : clusterName();
+        }
         try {
             return backups.find(id, whose, user.notices()::warn);
         } finally {

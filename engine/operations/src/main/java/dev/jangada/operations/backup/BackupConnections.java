@@ -11,6 +11,7 @@ import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup.Input;
 import dev.jangada.operations.backup.CreateBackup.Request;
@@ -159,7 +160,14 @@ final class BackupConnections implements AutoCloseable {
             unreachable.add(Hold.ETCD);
         }
         hosts.flatMap(BackupHosts::problem).ifPresent(_ -> unreachable.add(Hold.HOSTS));
-        return new Circumstances(accepted, skipped, unreachable, clockLead);
+        return new Circumstances(
+                accepted,
+                skipped,
+                unreachable,
+                clockLead,
+                cluster.settings().incidents().excludeNamespaces().stream()
+                        .map(Glob::of)
+                        .toList());
     }
 
     /** By how much this machine's clock is ahead of the API server's; empty if the server does not report its time. */

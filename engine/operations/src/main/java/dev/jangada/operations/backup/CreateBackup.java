@@ -5,6 +5,8 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
@@ -30,11 +32,13 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.store.VolumeRun;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Backs up a running cluster from its API server, its etcd and its hosts. {@link #plan} connects to them, and {@link #run} stores the
@@ -69,6 +73,7 @@ public final class CreateBackup implements AutoCloseable {
      * @param isNewCluster confirms that the cluster was reinstalled on purpose, so that its backups replace earlier ones of the same name
      * @param isScheduled whether the backup counts as a regular one even if the caller passes other namespaces than the settings
      * @param accepted the subjects of the holds that the user accepts
+     * @param keepFor for how long the backup is pinned; if empty, only a tagged one is, for {@link Pin#OF_TAGGED}
      */
     public record Request(
             Set<Input> inputs,
@@ -76,7 +81,8 @@ public final class CreateBackup implements AutoCloseable {
             boolean isNewCluster,
             boolean isScheduled,
             Volumes volumes,
-            List<String> accepted) {
+            List<String> accepted,
+            Optional<Duration> keepFor) {
 
         /** Everything that the settings select. */
         public static final Request DEFAULT =
@@ -88,15 +94,27 @@ public final class CreateBackup implements AutoCloseable {
 
         /** With the volumes that the settings select, and without accepting a hold. */
         public Request(Set<Input> inputs, List<String> tags, boolean isNewCluster, boolean isScheduled) {
-            this(inputs, tags, isNewCluster, isScheduled, Volumes.AS_CONFIGURED, List.of());
+            this(inputs, tags, isNewCluster, isScheduled, Volumes.AS_CONFIGURED, List.of(), Optional.empty());
         }
 
         public Request withVolumes(Volumes other) {
-            return new Request(inputs, tags, isNewCluster, isScheduled, other, accepted);
+            return new Request(inputs, tags, isNewCluster, isScheduled, other, accepted, keepFor);
         }
 
         public Request withAccepted(List<String> subjects) {
-            return new Request(inputs, tags, isNewCluster, isScheduled, volumes, List.copyOf(subjects));
+            return new Request(inputs, tags, isNewCluster, isScheduled, volumes, List.copyOf(subjects), keepFor);
+        }
+
+        public Request withKeepFor(Optional<Duration> period) {
+            return new Request(inputs, tags, isNewCluster, isScheduled, volumes, accepted, period);
+        }
+
+        private List<String> tagsWithPin() {
+            Duration period = keepFor.orElse(tags.isEmpty() ? Duration.ZERO : Pin.OF_TAGGED);
+            return period.isZero()
+                    ? tags
+                    : Stream.concat(tags.stream(), Stream.of(NumberTag.KEEP_FOR.of(period.toSeconds())))
+                            .toList();
         }
 
         /** Whether volumes are backed up. They need the API server and the hosts, so the settings count only if those are read. */
@@ -361,7 +379,7 @@ public final class CreateBackup implements AutoCloseable {
                 scope.isPart() ? SettingsCapture.secretsOnly(cluster) : SettingsCapture.of(cluster),
                 scope.selection(),
                 scope.isPart(),
-                request.tags(),
+                request.tagsWithPin(),
                 connections.warnings(),
                 cluster.tool(),
                 cluster.workFolder(),

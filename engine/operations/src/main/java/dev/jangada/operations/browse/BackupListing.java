@@ -8,6 +8,7 @@ import dev.jangada.backup.evidence.MonthReport;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
@@ -83,6 +84,11 @@ public final class BackupListing {
 
     public EvidenceIndex evidence() {
         return evidence;
+    }
+
+    /** The pin of a backup, if it has one now. */
+    public Optional<Pin> pin(Backup backup) {
+        return evidence.pin(backup, time.now());
     }
 
     /** Present if the newest backups were taken from another cluster than older ones, and that is unconfirmed. */

@@ -51,7 +51,7 @@ final class Assessment {
             Set.of(FindingType.RECORDER_BEHIND.code(), FindingType.RECORDER_MISSING.code());
 
     private final ScheduleSettings schedule;
-    private final AgeLimit maxAge;
+    private AgeLimit maxAge;
     private final Instant now;
     private final List<MemberStatus.Finding> findings = new ArrayList<>();
 
@@ -66,6 +66,12 @@ final class Assessment {
     }
 
     void cluster(StatusDocument document, String repository) {
+        document.pause().ifPresent(pause -> {
+            maxAge = pause.extend(maxAge);
+            if (pause.isActive(now)) {
+                add(Health.OK, FleetMessage.SCHEDULE_PAUSED, pause.until());
+            }
+        });
         Optional<Instant> lastGood = document.backups().flatMap(StatusDocument.Backups::lastGood);
         Stream.of(Optional.of(document.written()), document.lastStart(), lastGood)
                 .flatMap(Optional::stream)

@@ -3,6 +3,7 @@ package dev.jangada.operations.fleet;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.schedule.Headroom;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
@@ -22,6 +23,7 @@ final class DocumentDraft {
     Optional<StatusDocument.Backups> backups = Optional.empty();
     boolean hasRecorder;
     Optional<Instant> incident = Optional.empty();
+    Optional<SchedulePause> pause = Optional.empty();
     private Optional<String> kubernetes = Optional.empty();
     private Optional<String> identity = Optional.empty();
     private Optional<Instant> certificateExpiry = Optional.empty();
@@ -36,6 +38,7 @@ final class DocumentDraft {
         backups = old.backups();
         hasRecorder = old.hasRecorder();
         incident = old.incident();
+        pause = old.pause();
         kubernetes = old.kubernetes();
         identity = old.identity();
         certificateExpiry = old.certificateExpiry();
@@ -97,6 +100,7 @@ final class DocumentDraft {
                 certificateExpiry,
                 hasRecorder,
                 verdict,
-                incident);
+                incident,
+                pause);
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.operations.fleet;
 
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.operations.Cluster;
@@ -66,6 +67,28 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
     /** Reports a status of the whole cluster. */
     public void checked(ClusterStatus seen) {
         update(draft -> draft.replace(seen));
+    }
+
+    /**
+     * Stores a pause of the schedule, or its end.
+     *
+     * @throws Problem if that fails
+     */
+    public void paused(SchedulePause pause) {
+        DocumentDraft draft = draft();
+        draft.pause = Optional.of(pause);
+        save(draft);
+        refresh();
+    }
+
+    /**
+     * The last pause of the schedule, as this machine or the repository has it.
+     *
+     * @throws Problem if the repository cannot be read
+     */
+    public Optional<SchedulePause> pause() {
+        return SchedulePause.later(
+                SchedulePause.read(cluster.stateFolder(), name), own().flatMap(StatusDocument::pause));
     }
 
     /** Reports a mass deletion. */

@@ -5,6 +5,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.IdPrefix;
+import dev.jangada.backup.format.TagName;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -193,7 +194,8 @@ public final class ForgetBackups {
     /** The volume backup whose ID begins with a text; empty unless exactly one does, and no backup. */
     private Optional<VolumeBackup> findVolume(String prefix, Optional<String> own) {
         var typed = new IdPrefix(prefix);
-        if (!typed.among(catalog.backups(Optional.empty())).isEmpty()) {
+        if (!typed.among(catalog.backups(Optional.empty())).isEmpty()
+                || !new TagName(prefix).among(catalog.backups(own)).isEmpty()) {
             return Optional.empty();
         }
         List<VolumeBackup> found = typed.among(catalog.volumes(own).all(), VolumeBackup::id, VolumeBackup::original);
@@ -202,6 +204,10 @@ public final class ForgetBackups {
 
     /** Refuses backups of other clusters, whose IDs may have been copied by mistake from a list of all clusters. */
     private Backup findBackup(String id, Optional<String> own) {
+        List<Backup> tagged = new TagName(id).among(catalog.backups(own));
+        if (tagged.size() > 1 && !id.equals(Backups.LATEST)) {
+            throw new Problem(ExitCode.USAGE, ForgetMessage.FORGET_WHICH_TAGGED, id, tagged.size());
+        }
         Backup backup = cluster.backups().find(new Backups(repository, cluster.clock()), id, request.allClusters());
         if (own.isPresent() && !own.get().equals(backup.cluster())) {
             throw new Problem(
@@ -290,7 +296,9 @@ public final class ForgetBackups {
             VolumeForgetter.requireRemovable(repository, volumes);
         }
         try {
-            new BackupForgetter(repository).execute(backups).ifPresent(warnings::add);
+            new BackupForgetter(repository)
+                    .execute(backups, request.force() && !request.ids().isEmpty(), now)
+                    .ifPresent(warnings::add);
         } catch (Problem problem) {
             if (BackendErrors.isDiskFull(problem)
                     && backups.expiresChanges()

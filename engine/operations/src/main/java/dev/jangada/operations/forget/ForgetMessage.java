@@ -4,5 +4,7 @@ import dev.jangada.problem.Message;
 
 enum ForgetMessage implements Message {
     FORGET_WHAT,
-    FORGET_OTHER_CLUSTER
+    FORGET_OTHER_CLUSTER,
+    FORGET_WHICH_TAGGED,
+    PINNED_TOO_LATE
 }

@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.protection.CopyLag;
@@ -58,7 +59,7 @@ final class Transfer {
 
     /**
      * @param isAll whether everything of the clusters is copied, which includes all that their backups and moments need
-     * @param expired what is left out, unless a backup that is new to the target needs it
+     * @param expired what is left out, unless it was pinned since, or a backup that is new to the target needs it
      */
     Transfer(
             RepositoryCatalog catalog,
@@ -72,7 +73,12 @@ final class Transfer {
         this.source = catalog.repository();
         this.target = target;
         this.whose = whose;
-        this.wanted = wanted.stream().filter(backup -> !expired.has(backup)).toList();
+        Instant now = source.clock().instant();
+        var evidence = new EvidenceIndex(catalog.auditRecords(whose), TrustedTime.at(now));
+        this.wanted = wanted.stream()
+                .filter(backup ->
+                        !expired.has(backup) || evidence.pin(backup, now).isPresent())
+                .toList();
         this.expired = expired;
         this.isAll = isAll;
         this.listener = listener;
@@ -209,7 +215,7 @@ final class Transfer {
     /** What was found out about the files of the source says nothing about those of the target. */
     private static boolean isTrueOfCopy(EvidenceEntry entry) {
         return switch (entry.kind()) {
-            case RESTORE, REHEARSAL, DRILL, CHANGES -> true;
+            case RESTORE, REHEARSAL, DRILL, CHANGES, PIN, UNPIN -> true;
             case VERIFY -> entry.good();
             case VOLUMES, COPY, DAMAGE -> false;
         };

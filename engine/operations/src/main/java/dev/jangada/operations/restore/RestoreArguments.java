@@ -22,6 +22,9 @@ public final class RestoreArguments {
             return List.of();
         }
         var arguments = new ArrayList<>(SelectionArguments.of(options.selection()));
+        if (!options.release().isEmpty()) {
+            arguments.addAll(List.of("--release", options.release()));
+        }
         if (options.existing() != ExistingPolicy.SKIP) {
             arguments.addAll(List.of("--existing", options.existing().code()));
         }

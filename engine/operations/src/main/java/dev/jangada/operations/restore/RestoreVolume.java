@@ -6,6 +6,7 @@ import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Restores files from the backup of one volume: into an existing PVC, or to this machine.
@@ -57,6 +59,16 @@ public record RestoreVolume(
      * @throws Problem if the source lacks the volume or one of the paths, or the cluster lacks the PVC
      */
     public PlannedRestore plan(SourceName.Live to, VolumeName pvc, boolean savesCurrent) {
+        return plan(to, pvc, savesCurrent, cluster.restores()::create);
+    }
+
+    /**
+     * Plans as {@link #plan(SourceName.Live, VolumeName, boolean)} does.
+     *
+     * @param ownFolder gives the folder of the restore, once source and target are open
+     */
+    public PlannedRestore plan(
+            SourceName.Live to, VolumeName pvc, boolean savesCurrent, Supplier<RestoreFolder> ownFolder) {
         var _ = SourceVolumes.requireBackup(from);
         try (var opened = new OpenSources();
                 Repository repository = cluster.repository().open()) {
@@ -79,7 +91,7 @@ public record RestoreVolume(
             var backups = new SourceData(cluster, volumes, live, live, Optional.empty());
             return opened.handOver(PlannedRestore.ofItself(
                     cluster.restores(),
-                    cluster.restores().create(),
+                    ownFolder.get(),
                     live,
                     live,
                     folder -> planner.plan(folder, source, key(backup.name()), key(pvc), data, backups)));

@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The first part of a scheduled run: create, verify, forget, prune. */
@@ -72,6 +73,7 @@ final class BackupSteps implements PartSteps {
     private Optional<Instant> unfinishedRun = Optional.empty();
 
     private boolean isKillReported;
+    private Optional<Problem> paused = Optional.empty();
     private @Nullable Backup newBackup;
 
     /** @param systemd the instance that started the run; the system's is asked to mount a missing repository disk */
@@ -108,10 +110,26 @@ final class BackupSteps implements PartSteps {
         return ProtectStep.after(
                 List.of(
                         new Work(Step.CREATE, Due.ALWAYS, () -> create(retries)),
-                        new Work(Step.VERIFY, schedule.verify()::isDue, this::verify),
-                        new Work(Step.FORGET, new UnlessAppendOnly(forget, repository), () -> forget(policy)),
-                        new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, repository), this::prune)),
+                        new Work(Step.VERIFY, schedule.verify()::isDue, unlessPaused(this::verify)),
+                        new Work(
+                                Step.FORGET,
+                                new UnlessAppendOnly(forget, repository),
+                                unlessPaused(() -> forget(policy))),
+                        new Work(
+                                Step.PRUNE,
+                                new UnlessAppendOnly(schedule.prune()::isDue, repository),
+                                unlessPaused(this::prune))),
                 repository);
+    }
+
+    /** Object locks are renewed even during a pause. */
+    private Supplier<Done> unlessPaused(Supplier<Done> work) {
+        return () -> isPaused() ? Done.skipped(new Problem(ExitCode.DONE, PartMessage.STEP_PAUSED)) : work.get();
+    }
+
+    /** Whether the run has made no backup because the user has paused the schedule. */
+    boolean isPaused() {
+        return paused.isPresent();
     }
 
     @Override
@@ -202,6 +220,10 @@ final class BackupSteps implements PartSteps {
     }
 
     private Done create(StepRetries retries) {
+        paused = new PauseSchedule(cluster).whyPaused(Optional.of(repository));
+        if (paused.isPresent()) {
+            return Done.skipped(paused.get());
+        }
         try (CreateBackup backup =
                 CreateBackup.plan(cluster, CreateBackup.Request.SCHEDULED, Optional.of(repository::get))) {
             if (!retries.isOver()) {

@@ -20,5 +20,8 @@ enum PartMessage implements Message {
     COPY_STEP_FAILED,
     COPY_NOT_READABLE,
     APPEND_ONLY,
-    LEFT_TO_SERVER
+    LEFT_TO_SERVER,
+    PAUSE_LENGTH,
+    RUN_PAUSED,
+    STEP_PAUSED
 }

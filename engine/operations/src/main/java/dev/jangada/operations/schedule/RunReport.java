@@ -5,6 +5,8 @@ import dev.jangada.backup.schedule.MetricsText;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.ScheduleOutput;
+import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.DrillMetrics;
@@ -69,7 +71,12 @@ final class RunReport implements AutoCloseable {
         store(file, run);
         switch (part) {
             case BACKUP -> {
-                notifier.runEnded(run);
+                // A paused run has not shown that an earlier failure is over.
+                if (run.result(Step.CREATE)
+                        .filter(step -> step.outcome() == StepResult.Outcome.SKIPPED)
+                        .isEmpty()) {
+                    notifier.runEnded(run);
+                }
                 writeMetrics(textfile -> MetricsText.write(run, textfile));
             }
             case VOLUMES -> notifier.volumeRunEnded(run);

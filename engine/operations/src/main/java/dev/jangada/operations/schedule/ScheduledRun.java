@@ -131,11 +131,18 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
     public Result run(Listener listener) {
 
         if (cluster.settings().schedule().copyOnly()) {
-            return runRest(new Rest(Optional.empty(), false, true), listener);
+            // The status document belongs to the machine that makes the backups.
+            Optional<Problem> paused = new PauseSchedule(cluster).whyPaused(Optional.empty());
+            paused.ifPresent(why -> listener.onNote(why.localized()));
+            return runRest(new Rest(Optional.empty(), false, paused.isEmpty()), listener);
         }
         try (var report = new RunReport(cluster, locale)) {
             var backup = new BackupSteps(cluster, systemd, listener::onNote);
             RunStatus status = runner(report, listener).run(backup);
+            if (backup.isPaused()) {
+                listener.onEnded(Part.BACKUP, status, Optional.empty());
+                return report.finish();
+            }
             // After a failure, the cluster or the repository needs attention first.
             boolean mayDrill = (status.exitCode() == ExitCode.DONE || status.exitCode() == ExitCode.INCOMPLETE)
                     && cluster.settings().drill().interval().isPresent();

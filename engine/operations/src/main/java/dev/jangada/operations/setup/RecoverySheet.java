@@ -7,7 +7,9 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.jobs.JobNodes;
+import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.lock.ProcessIdentity;
 import dev.jangada.settings.RepositorySettings;
 import dev.jangada.settings.Settings;
 import java.nio.file.Path;
@@ -72,7 +74,12 @@ record RecoverySheet(
         places.forEach(place -> page.append("  %s  (%s)\n"
                 .formatted(
                         place.url(),
-                        SetupMessage.SHEET_KEY.in(locale, place.key().brief()))));
+                        (RepositoryLocation.parse(place.url()) instanceof RepositoryLocation.Directory
+                                        ? SetupMessage.SHEET_ON_MACHINE.in(
+                                                        locale,
+                                                        ProcessIdentity.self().host()) + "; "
+                                        : "")
+                                + SetupMessage.SHEET_KEY.in(locale, place.key().brief()))));
         page.append('\n');
         keep(page, places);
         page.append('\n');

@@ -16,6 +16,9 @@ public interface SetupDialog {
      */
     record UnknownKey(String host, HostKey key) {}
 
+    /** The name of a new cluster; empty for the proposed one. */
+    Optional<String> name(String proposed);
+
     /** Where the backups go. */
     Optional<String> repository();
 

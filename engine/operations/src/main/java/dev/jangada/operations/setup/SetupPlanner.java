@@ -15,6 +15,7 @@ import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.browse.DrillSetup;
+import dev.jangada.operations.fleet.UserFleet;
 import dev.jangada.operations.notify.targets.Targets;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -30,6 +31,7 @@ import dev.jangada.settings.VolumeJobSettings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.settings.table.Setting;
 import dev.jangada.volumes.mount.VolumeApi;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +84,26 @@ public final class SetupPlanner {
      * @throws Problem if the API server or the repository cannot be used, or an option contradicts the settings
      */
     public static SetupPlan plan(Cluster shell, SetupRequest request, SetupDialog dialog, Locale locale) {
-        return new SetupPlanner(shell, request, dialog, locale).plan();
+        return new SetupPlanner(shell, named(shell, request, dialog), dialog, locale).plan();
+    }
+
+    /** Asks for the name if the cluster has no settings yet. */
+    private static SetupRequest named(Cluster shell, SetupRequest request, SetupDialog dialog) {
+        SetupTarget target = new SetupTargetFinder(request, shell.user()).find();
+        if (request.name().isPresent() || Files.exists(target.file())) {
+            return request;
+        }
+        List<String> taken = new UserFleet(shell.user().folders()).names();
+        for (Optional<String> name = dialog.name(target.name()); name.isPresent(); name = dialog.name(target.name())) {
+            if (!SetupTarget.folderName(name.get()).equals(name.get())) {
+                shell.notices().warn(SetupMessage.NAME_INVALID, name.get());
+            } else if (taken.contains(name.get())) {
+                shell.notices().warn(SetupMessage.NAME_TAKEN, name.get());
+            } else {
+                return request.withName(name.get());
+            }
+        }
+        return request;
     }
 
     /**

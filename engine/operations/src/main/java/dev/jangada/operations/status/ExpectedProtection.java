@@ -4,6 +4,7 @@ import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.backup.schedule.RunStatusFile;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.Systemd;
 import dev.jangada.backup.schedule.UnitFiles;
@@ -39,12 +40,26 @@ import java.util.function.Consumer;
 
 /**
  * What the settings and the state of this machine say about the protection of a cluster. A status compares the repository with it.
- *
- * @param name the name that the cluster's backups have
  */
-record ExpectedProtection(Cluster cluster, String name, Clock clock) {
+final class ExpectedProtection {
+    private final Cluster cluster;
+    private final String name;
+    private final Clock clock;
+
+    /** Replaced when the repository is read, which comes before all judgements. */
+    private volatile Optional<SchedulePause> pause;
+
+    /** @param name the name that the cluster's backups have */
+    ExpectedProtection(Cluster cluster, String name, Clock clock) {
+        this.cluster = cluster;
+        this.name = name;
+        this.clock = clock;
+        this.pause = SchedulePause.read(cluster.stateFolder(), name);
+    }
+
     AgeLimit maxAge() {
-        return cluster.settings().schedule()::maxAgeOf;
+        AgeLimit usual = cluster.settings().schedule()::maxAgeOf;
+        return time -> pause.map(last -> last.extend(usual)).orElse(usual).of(time);
     }
 
     Optional<AgeLimit> verifiedMaxAge() {
@@ -62,7 +77,8 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
                         ? Optional.of(RunStatusFile.ofVolumes(cluster.stateFolder(), name))
                         : Optional.empty(),
                 new PendingHooks(cluster, name)::pods,
-                copies());
+                copies(),
+                () -> pause);
     }
 
     private Setup.Copies copies() {
@@ -96,13 +112,14 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
                 .map(_ -> System.getProperty("user.name"));
     }
 
-    private static Optional<ReportedRun> reportedRun(Repository repository, String name) {
+    private Optional<ReportedRun> reportedRun(Repository repository) {
         try {
-            return repository
+            Optional<StatusDocument> document = repository
                     .loadStatus(StatusDocument.FILE)
                     .map(StatusDocument::parse)
-                    .filter(document -> document.cluster().equals(name))
-                    .flatMap(StatusDocument::run)
+                    .filter(stored -> stored.cluster().equals(name));
+            pause = SchedulePause.later(pause, document.flatMap(StatusDocument::pause));
+            return document.flatMap(StatusDocument::run)
                     .map(run -> new ReportedRun(
                             run.begun(), run.failure().map(failure -> failure.step() + " (" + failure.code() + ")")));
         } catch (Problem reportedByTheFleet) {
@@ -131,7 +148,7 @@ record ExpectedProtection(Cluster cluster, String name, Clock clock) {
 
             @Override
             public Optional<ReportedRun> reportedRun(Repository repository) {
-                return ExpectedProtection.reportedRun(repository, name).filter(run -> !isOfLostMachine(run.begun()));
+                return ExpectedProtection.this.reportedRun(repository).filter(run -> !isOfLostMachine(run.begun()));
             }
 
             @Override

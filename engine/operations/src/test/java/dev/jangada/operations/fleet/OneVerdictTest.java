@@ -18,6 +18,7 @@ import dev.jangada.backup.protection.Protection.Count;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.ClusterStatus;
@@ -232,6 +233,30 @@ class OneVerdictTest {
             assertThat(notified(status())).containsExactly("missed-backup problem");
             now = now.plus(Duration.ofDays(7));
         }
+    }
+
+    @Test
+    void aPauseRaisesNoAlarmUntilTheRunAfterItIsMissed() {
+        var _ = nights.backUp(0);
+        publisher().runEnded(run(), status());
+        Instant end = now.plus(Duration.ofDays(5));
+        publisher().paused(new SchedulePause(now, end, now));
+
+        now = end.minusSeconds(1);
+        assertThat(status().findings()).extracting(StatusFinding::type).containsExactly(FindingType.SCHEDULE_PAUSED);
+        assertThat(row().health()).isEqualTo(Health.OK);
+        assertThat(row().findings()).singleElement().asString().contains("paused");
+        now = end.plus(Duration.ofHours(26));
+        assertThat(notified(status())).isEmpty();
+        assertThat(row().findings()).isEmpty();
+
+        now = now.plusSeconds(1);
+        assertThat(notified(status())).containsExactly("missed-backup problem");
+        assertThat(row().health()).isEqualTo(Health.DOWN);
+        publisher().paused(new SchedulePause(now, now.plus(Duration.ofDays(1)), now));
+        assertThat(status().has(FindingType.BACKUP_TOO_OLD))
+                .as("a pause excuses no earlier delay")
+                .isTrue();
     }
 
     private void schedule(String fields) throws IOException {

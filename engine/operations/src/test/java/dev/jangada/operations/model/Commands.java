@@ -2,11 +2,14 @@ package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.create.CreateProgress;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.forget.PinBackup;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.CopyBackups;
 import dev.jangada.operations.maintenance.CopyTarget;
@@ -58,6 +61,14 @@ final class Commands {
                         .run()
                         .warnings()
                         .isEmpty());
+    }
+
+    static boolean pin(Cluster cluster, Id id, boolean isPinned) {
+        return inRepository(cluster, repository -> {
+            Backup backup = new Backups(repository).find(id.toString(), Optional.empty());
+            var change = new PinBackup(cluster, repository);
+            return isPinned ? change.pin(backup, Optional.empty()).isExplicit() : change.unpin(backup);
+        });
     }
 
     static boolean prune(Cluster cluster) {

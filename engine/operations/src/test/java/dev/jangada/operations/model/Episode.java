@@ -46,6 +46,7 @@ record Episode(String name, Consumer<Simulation> story) {
         all.add(new Episode("MACHINE_OFF", Episode::machineOff));
         all.add(new Episode("COPIES", Episode::copies));
         all.add(new Episode("COPY_IS_FIRST", Episode::copyIsFirst));
+        all.add(new Episode("PINS", Episode::pins));
         all.add(new Episode("MIGRATION", Episode::migration));
         all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
         return all;
@@ -212,6 +213,28 @@ record Episode(String name, Consumer<Simulation> story) {
         life.longNights(1);
         life.model.checkSize(life.time.now());
         life.choices.periodDays = period;
+    }
+
+    /** A tagged backup outlasts the rules for a month, and then for as long as it is pinned. The ledger restores it every night. */
+    private static void pins(Simulation life) {
+        life.hasKills = false;
+        var request = new CreateBackup.Request(
+                CreateBackup.Request.DEFAULT.inputs(), List.of("before-upgrade"), false, false);
+        life.expectSuccess(
+                "backup create --tag", Effect.BACKS_UP_VOLUMES, cluster -> Commands.create(cluster, request));
+        Id tagged = life.model.first.backups.lastEntry().getKey();
+        life.longNights(4);
+        assertThat(life.model.first.backups)
+                .as("guarantee 2: a tagged backup stays")
+                .containsKey(tagged);
+        life.expectSuccess("backup pin", Effect.ADDS, cluster -> Commands.pin(cluster, tagged, true));
+        life.hasKills = true;
+        life.longNights(3);
+        life.hasKills = false;
+        assertThat(life.model.first.backups)
+                .as("guarantee 2: a pinned backup stays")
+                .containsKey(tagged);
+        life.expectSuccess("backup unpin", Effect.ADDS, cluster -> Commands.pin(cluster, tagged, false));
     }
 
     /** What the user switches off raises no alarm, and its last copy stays. */

@@ -2,11 +2,15 @@ package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.html.Html.*;
 import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.Flaw;
+import dev.jangada.server.data.ListedBackup;
+import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
 
@@ -36,6 +40,21 @@ public final class BackupLabels {
     /** A backup state with its mark. */
     public static Html with(BackupState state) {
         return mark(state).with(word(state));
+    }
+
+    /** The state of a backup and what it lacks. One that has failed a drill never gets a green mark. */
+    public static Html of(ListedBackup backup) {
+        Html state = backup.failedDrill().isPresent() && backup.state() != BackupState.DAMAGED
+                ? Mark.BAD.with(BackupsMessage.FAILED_ITS_DRILL)
+                : with(backup.state());
+        return Html.all(state, flaws(backup.condition()));
+    }
+
+    /** For how long a backup is pinned. */
+    static Html pin(LocaleFormat format, Pin pin) {
+        return pin.until()
+                .map(end -> text(BackupsMessage.PINNED_UNTIL, format.moment(end)))
+                .orElseGet(() -> text(BackupsMessage.PINNED));
     }
 
     /** What a backup lacks, after its state; nothing if it lacks nothing, or only has gaps, which the state says already. */

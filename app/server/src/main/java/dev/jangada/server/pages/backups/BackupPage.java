@@ -30,6 +30,7 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
@@ -66,8 +67,10 @@ import java.util.stream.Stream;
  * @param data the cluster
  * @param verifications the backups that are being verified
  * @param removal removes it
+ * @param pins pins and unpins it
  */
-record BackupPage(ClusterData data, Verifications verifications, RemovePage removal) implements PageHandler {
+record BackupPage(ClusterData data, Verifications verifications, RemovePage removal, PinForm pins)
+        implements PageHandler {
 
     private static final int BACKUP_PATH_LENGTH = 2;
 
@@ -99,13 +102,16 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
             case PARTIAL -> BackupsMessage.LEAD_PARTIAL;
             case DAMAGED -> BackupsMessage.LEAD_DAMAGED;
         };
+        Optional<EvidenceEntry> failedDrill =
+                DrillHistory.of(details.listing().evidence()).failureOf(backup);
         var volumes = new VolumeList(details.listing(), backup);
         Page page = Page.of(
                 text(BackupsMessage.ONE_TITLE, format.moment(backup.time())),
                 Section.BACKUPS,
                 head(
                         breadcrumb(Section.BACKUPS.address(), BackupsMessage.TITLE),
-                        (isSuspect ? Mark.BAD : BackupLabels.mark(details.state())).headline(text(headline, when)),
+                        (isSuspect || failedDrill.isPresent() ? Mark.BAD : BackupLabels.mark(details.state()))
+                                .headline(text(headline, when)),
                         p(
                                 when(
                                         !details.condition().flaws().isEmpty(),
@@ -124,6 +130,13 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                                                 link(Section.backup(other), format.longMoment(other.time())),
                                                 "."))),
                         when(isReadable, actions(backup, details.state()))),
+                failedDrill.map(drill -> Note.BAD.section(
+                        "drill-failed",
+                        BackupsMessage.DRILL_FAILED_TITLE,
+                        p(
+                                BackupsMessage.DRILL_FAILED_HINT,
+                                " ",
+                                link(Section.drill(drill), BackupsMessage.DRILL_OPEN)))),
                 details.unreadable().map(why -> StatePages.notShown(BackupsMessage.CONTENTS_UNREADABLE, why)),
                 volumes.problems(context),
                 details.manifest()
@@ -136,6 +149,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                 doneWithIt(format, details),
                 verification(context, backup, details.bytes(), activity),
                 details.manifest().map(manifest -> kinds(format, backup, manifest)),
+                pins.html(context, backup, details.listing().pin(backup)),
                 remove(backup),
                 command(data.commandLine("backup", "show", backup.id().brief())));
         return isBeingVerified ? page.unfinished() : page;
@@ -344,6 +358,8 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
             case VOLUMES -> BackupsMessage.DID_CHECK_VOLUMES;
             case COPY -> BackupsMessage.DID_COPY;
             case DAMAGE -> BackupsMessage.DID_CHECK_REPOSITORY;
+            case PIN -> BackupsMessage.DID_PIN;
+            case UNPIN -> BackupsMessage.DID_UNPIN;
             case DRILL -> BackupsMessage.DID_DRILL;
         };
     }

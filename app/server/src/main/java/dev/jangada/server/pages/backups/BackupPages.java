@@ -25,6 +25,8 @@ public final class BackupPages implements PageHandler, FormHandler {
     static final String REMOVE = "remove";
     static final String CREATE = "create";
     static final String VERIFY = "verify";
+    static final String PIN = "pin";
+    static final String UNPIN = "unpin";
 
     private static final int BACKUP_PATH_LENGTH = 2;
     private static final int ACTION_PATH_LENGTH = 3;
@@ -36,6 +38,7 @@ public final class BackupPages implements PageHandler, FormHandler {
     private final RemovePage removal;
     private final CreatePage creation;
     private final FilesPage files;
+    private final PinForm pins;
 
     public BackupPages(ClusterData data, Verifications verifications, BackupJobs jobs, AuditLog log) {
         this.data = data;
@@ -44,7 +47,8 @@ public final class BackupPages implements PageHandler, FormHandler {
         this.removal = new RemovePage(data, log);
         this.creation = new CreatePage(data, jobs);
         this.files = new FilesPage(data, log);
-        this.one = new BackupPage(data, verifications, removal);
+        this.pins = new PinForm(data, log);
+        this.one = new BackupPage(data, verifications, removal, pins);
     }
 
     @Override
@@ -84,7 +88,7 @@ public final class BackupPages implements PageHandler, FormHandler {
             return Optional.of(removal.answer(context, Optional.empty(), form));
         }
         if (path.size() == BACKUP_PATH_LENGTH && path.getLast().equals(CREATE)) {
-            return Optional.of(creation.answer(context));
+            return Optional.of(creation.answer(context, form));
         }
         if (path.size() != ACTION_PATH_LENGTH) {
             return Optional.empty();
@@ -92,6 +96,7 @@ public final class BackupPages implements PageHandler, FormHandler {
         return switch (path.getLast()) {
             case REMOVE -> find(path.get(1)).map(backup -> removal.answer(context, Optional.of(backup), form));
             case FilesPage.ACTION -> find(path.get(1)).flatMap(backup -> files.download(context, backup, form));
+            case PIN, UNPIN -> find(path.get(1)).map(backup -> pins.answer(context, backup, path.getLast()));
             case VERIFY -> find(path.get(1)).map(backup -> verify(context, backup));
             default -> Optional.empty();
         };

@@ -137,7 +137,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
             case DAMAGED -> BackupsMessage.IS_DAMAGED;
         };
         return h1(text(
-                BackupsMessage.HEADLINE,
+                newest.get().failedDrill().isPresent() ? BackupsMessage.HAS_FAILED_DRILL : BackupsMessage.HEADLINE,
                 list.backups().size(),
                 format.text(is),
                 format.age(newest.get().backup().time())));
@@ -179,16 +179,14 @@ record BackupsPage(ClusterData data) implements PageHandler {
         List<ListedBackup> shown = all
                 ? list.backups()
                 : list.backups().subList(0, Math.min(MAX_ROWS, list.backups().size()));
-        boolean someTagged = shown.stream().anyMatch(one -> !one.backup().tags().isEmpty());
-        int columns = someTagged ? 5 : 4;
         // Both lists are in the order of time; what has the same day stays so.
         List<Html> rows = Stream.concat(
                         shown.stream()
                                 .map(backup ->
-                                        new Row(format.day(backup.backup().time()), row(format, backup, someTagged))),
+                                        new Row(format.day(backup.backup().time()), row(format, backup))),
                         timeline.nights().stream()
                                 .filter(night -> night.state() == Night.State.MISSING)
-                                .map(night -> new Row(night.date(), missingNight(format, night, columns - 1))))
+                                .map(night -> new Row(night.date(), missingNight(format, night))))
                 .sorted(Comparator.comparing(Row::date).reversed())
                 .map(Row::html)
                 .toList();
@@ -196,7 +194,6 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 BackupsMessage.HEAD_WHEN,
                 BackupsMessage.HEAD_STATE,
                 column(".num", BackupsMessage.HEAD_SIZE),
-                when(someTagged, column(".wide", BackupsMessage.HEAD_TAGS)),
                 column(".wide", BackupsMessage.HEAD_ID));
         int left = list.backups().size() - shown.size();
         return Html.all(
@@ -204,15 +201,19 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 when(left != 0, p(link(Address.of("backups").with(ALL, "1"), text(BackupsMessage.SHOW_ALL, left)))));
     }
 
-    private static Html row(LocaleFormat format, ListedBackup backup, boolean someTagged) {
+    private static Html row(LocaleFormat format, ListedBackup backup) {
         return tr(
                 rowHead(link(
                         Section.backup(backup.backup()),
                         format.dayAndTime(backup.backup().time()))),
                 td(
-                        BackupLabels.with(backup.state()),
-                        BackupLabels.flaws(backup.condition()),
+                        BackupLabels.of(backup),
                         BackupLabels.extent(backup.backup()),
+                        when(
+                                !backup.backup().tags().isEmpty(),
+                                tag("br"),
+                                tag("b", String.join(", ", backup.backup().tags()))),
+                        backup.pin().map(pin -> Html.all(tag("br"), tag("span.small", BackupLabels.pin(format, pin)))),
                         when(backup.isMisdated(), tag("br"), Mark.WARN.with(BackupsMessage.MISDATED)),
                         backup.restore()
                                 .map(restore -> Html.all(
@@ -223,16 +224,13 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 tag(
                         "td.num",
                         backup.bytes().isPresent() ? format.size(backup.bytes().getAsLong()) : "?"),
-                when(
-                        someTagged,
-                        tag("td.wide", String.join(", ", backup.backup().tags()))),
                 tag("td.wide", code(backup.backup().id().brief())));
     }
 
-    private static Html missingNight(LocaleFormat format, Night night, int columns) {
+    private static Html missingNight(LocaleFormat format, Night night) {
         return tag(
                 "tr.hole",
                 rowHead(tag("time", attr("datetime", night.date().toString()), format.shortDay(night.date()))),
-                td(attr("colspan", Integer.toString(columns)), Mark.NONE.with(BackupsMessage.MISSING)));
+                td(attr("colspan", "3"), Mark.NONE.with(BackupsMessage.MISSING)));
     }
 }

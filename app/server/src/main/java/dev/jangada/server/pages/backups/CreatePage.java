@@ -1,6 +1,8 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.form;
+import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.breadcrumb;
 import static dev.jangada.server.frame.PageParts.bullets;
@@ -18,6 +20,7 @@ import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.create.CreatedBackup;
+import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ClusterData;
@@ -35,6 +38,7 @@ import dev.jangada.server.frame.Sentences;
 import dev.jangada.server.frame.StatePages;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
+import dev.jangada.server.http.Form;
 import dev.jangada.server.jobs.BackupJobs;
 import dev.jangada.server.jobs.BackupJobs.Activity;
 import dev.jangada.server.login.Role;
@@ -44,6 +48,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Starts a backup, and shows its progress and result. */
 record CreatePage(ClusterData data, BackupJobs jobs) {
@@ -52,6 +57,8 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
 
     /** The parameter of the page that shows the result instead of the form. */
     private static final String STARTED = "started";
+
+    private static final String TAG = "tag";
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
@@ -66,11 +73,16 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
         return job.get().isRunning() ? progress(context.format(), job.get()) : result(context.format(), job.get());
     }
 
-    FormAnswer answer(PageContext context) {
+    FormAnswer answer(PageContext context, Form form) {
         if (!context.may(Role.RESTORE)) {
             return MissingRight.refused(context, Section.BACKUPS, Role.RESTORE);
         }
-        jobs.start(context.user());
+        jobs.start(
+                context.user(),
+                Stream.of(form.field(TAG).split(","))
+                        .map(String::strip)
+                        .filter(tag -> !tag.isEmpty())
+                        .toList());
         return new FormAnswer.GoTo(ADDRESS.with(STARTED, "1"));
     }
 
@@ -89,10 +101,19 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
                 losses(context),
                 context.may(Role.RESTORE)
                         ? Html.all(
-                                buttonForm(
+                                form(
                                         context,
                                         ADDRESS,
-                                        tag("button.main", text(BackupsMessage.CREATE_NOW, data.name()))),
+                                        tag(
+                                                "div.search",
+                                                textField(
+                                                        TAG,
+                                                        text(BackupsMessage.CREATE_TAG, Pin.OF_TAGGED.toDays()),
+                                                        "",
+                                                        "before-upgrade")),
+                                        tag(
+                                                "div.actions",
+                                                tag("button.main", text(BackupsMessage.CREATE_NOW, data.name())))),
                                 command(sameCommand()))
                         : MissingRight.note(context, Role.RESTORE, sameCommand()));
     }
@@ -167,6 +188,9 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
                         (isComplete && !lacksVolumes ? Mark.OK : Mark.PARTIAL).headline(title),
                         p(text(BackupsMessage.CREATED_FACT, created.manifest().objects(), format.took(created.took()))),
                         volumes.map(run -> p(text(BackupsMessage.CREATED_VOLUMES, run.pvcs(), run.dumps()))),
+                        Pin.initial(created.backup())
+                                .flatMap(Pin::until)
+                                .map(end -> p(text(BackupsMessage.PIN_ENDS, format.moment(end)))),
                         mainAction(Address.of("backups", id), BackupsMessage.CREATED_OPEN)),
                 BackupPage.gaps(created.manifest()),
                 job.volumes().map(state -> volumeProblems(state, job.problem())),

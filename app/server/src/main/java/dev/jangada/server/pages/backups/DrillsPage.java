@@ -1,5 +1,6 @@
 package dev.jangada.server.pages.backups;
 
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.PageParts.checklistItem;
 import static dev.jangada.server.frame.PageParts.code;
 import static dev.jangada.server.frame.PageParts.head;
@@ -13,6 +14,7 @@ import static dev.jangada.server.frame.Tables.rowHead;
 import static dev.jangada.server.frame.Tables.table;
 import static dev.jangada.server.frame.Tables.td;
 import static dev.jangada.server.frame.Tables.tr;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
@@ -25,18 +27,26 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.DrillSetup;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.FormAnswer;
+import dev.jangada.server.frame.FormHandler;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
+import dev.jangada.server.frame.MissingRight;
+import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageHandler;
 import dev.jangada.server.frame.Section;
+import dev.jangada.server.frame.Sentences;
 import dev.jangada.server.html.Html;
+import dev.jangada.server.http.Form;
+import dev.jangada.server.jobs.DrillJobs;
+import dev.jangada.server.login.Role;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The drills of the cluster, newest first, and what is needed to run them. */
-public record DrillsPage(ClusterData data) implements PageHandler {
+public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandler, FormHandler {
 
     private static final int MAX_ROWS = 100;
 
@@ -44,10 +54,13 @@ public record DrillsPage(ClusterData data) implements PageHandler {
     public Optional<Page> page(PageContext context) {
         LocaleFormat format = context.format();
         data.requireRepository();
+        // Before the listing, so that a drill that ends in between is still shown as running.
+        Optional<DrillJobs.Activity> job = jobs.newest();
+        Optional<DrillJobs.Activity> running = job.filter(one -> !one.isOver());
         BackupListing listing = data.listing();
         DrillHistory history = DrillHistory.of(listing.evidence());
         DrillSetup setup = DrillSetup.of(data.cluster(), Backup.latest(listing.backups()));
-        return Optional.of(Page.of(
+        Page page = Page.of(
                 BackupsMessage.DRILLS,
                 Section.DRILLS,
                 head(
@@ -61,13 +74,39 @@ public record DrillsPage(ClusterData data) implements PageHandler {
                         history.failed()
                                 .or(history::notRun)
                                 .map(drill -> mainAction(Section.drill(drill), BackupsMessage.DRILL_OPEN))),
+                running.map(one -> tag(
+                        "section#live.note.run",
+                        attr("data-live"),
+                        attr("aria-labelledby", "running"),
+                        tag("h2#running", BackupsMessage.DRILL_RUNNING),
+                        p(text(BackupsMessage.DRILL_RUNNING_FACT, one.user(), format.moment(one.begun()))))),
+                job.flatMap(DrillJobs.Activity::problem)
+                        .filter(_ -> context.may(Role.VIEW))
+                        .map(why -> Note.BAD.section(
+                                "not-started", BackupsMessage.DRILL_NOT_STARTED, Sentences.paragraph(why))),
+                when(
+                        running.isEmpty()
+                                && setup.hasPlace()
+                                && !listing.backups().isEmpty()
+                                && context.may(Role.RESTORE),
+                        buttonForm(context, Section.DRILLS.address(), tag("button", BackupsMessage.DRILL_START))),
                 when(
                         !history.drills().isEmpty(),
                         sheet("results", BackupsMessage.DRILL_RESULTS, results(format, listing, history))),
                 when(!setup.hasPlace() || !setup.isScheduled(), steps(setup)),
                 when(
                         setup.hasPlace(),
-                        tag("div.cli", p(BackupsMessage.DRILL_NOW), code(data.commandLine("backup", "drill"))))));
+                        tag("div.cli", p(BackupsMessage.DRILL_NOW), code(data.commandLine("backup", "drill")))));
+        return Optional.of(running.isPresent() ? page.unfinished() : page);
+    }
+
+    @Override
+    public Optional<FormAnswer> answer(PageContext context, Form form) {
+        if (!context.may(Role.RESTORE)) {
+            return Optional.of(MissingRight.refused(context, Section.DRILLS, Role.RESTORE));
+        }
+        jobs.start(context.user());
+        return Optional.of(new FormAnswer.GoTo(Section.DRILLS.address()));
     }
 
     private Html headline(LocaleFormat format, DrillHistory history) {

@@ -132,7 +132,9 @@ public record Timeline(List<Night> nights) {
     }
 
     private static Html backup(LocaleFormat format, ListedBackup backup, long tallest, Html date) {
-        String state = format.text(BackupLabels.word(backup.state()));
+        boolean hasFailedDrill = backup.failedDrill().isPresent();
+        String state =
+                format.text(hasFailedDrill ? BackupsMessage.FAILED_ITS_DRILL : BackupLabels.word(backup.state()));
         var about = new ArrayList<String>(List.of(state));
         backup.bytes().ifPresent(bytes -> about.add(format.size(bytes)));
         backup.restore().ifPresent(restore -> about.add(format.text(BackupsMessage.RESTORED)));
@@ -144,10 +146,10 @@ public record Timeline(List<Night> nights) {
         return tag(
                 "a.night",
                 attr("href", Section.backup(backup.backup())),
-                BackupLabels.mark(backup.state()).icon(),
+                (hasFailedDrill ? Mark.BAD : BackupLabels.mark(backup.state())).icon(),
                 bar(
                         switch (backup.state()) {
-                            case VERIFIED -> "all";
+                            case VERIFIED -> hasFailedDrill ? "less" : "all";
                             case NOT_VERIFIED -> "thin";
                             case PARTIAL, DAMAGED -> "less";
                         },

@@ -41,6 +41,7 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
     /** The incidents that no restore has followed, newest first. */
     public List<Incident> unhandled(Optional<BackupList> backups) {
         return summary.incidents().stream()
+                .filter(incident -> summary.restored(incident).isEmpty())
                 .filter(incident -> backups.filter(list -> list.hasRestoreSince(incident.started()))
                         .isEmpty())
                 .toList();
@@ -72,7 +73,10 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
         }
         Instant newest = all.getFirst().started();
         Html text = text(ChangesPageMessage.INCIDENT_COUNT, all.size(), format.moment(newest));
-        return newest.isAfter(format.now().minus(RecordedChanges.RECENT)) ? Mark.WARN.headline(text) : h1(text);
+        boolean isOpen = all.stream()
+                .anyMatch(incident -> summary.restored(incident).isEmpty()
+                        && incident.started().isAfter(format.now().minus(RecordedChanges.RECENT)));
+        return isOpen ? Mark.WARN.headline(text) : h1(text);
     }
 
     Html all() {
@@ -100,7 +104,7 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
                         incidents,
                         incident -> tag(
                                 "li",
-                                Mark.WARN.icon(),
+                                (summary.restored(incident).isPresent() ? Mark.BACK : Mark.WARN).icon(),
                                 tag("div", tag("h3", incident.title()), facts(incident), actions(incident)))));
     }
 
@@ -118,14 +122,22 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
                 incident.namespaces().size() == 1 && incident.clusterResources().isEmpty()
                         ? incident.namespaces().getFirst()
                         : "";
+        Html lastGood = p(
+                ChangesPageMessage.LAST_GOOD,
+                " ",
+                link(
+                        SelectedMoment.address(incident.lastGood(), ChangeChart.ID),
+                        text(ChangesPageMessage.REVISION, Long.toString(incident.lastGoodRevision()))));
+        if (summary.restored(incident).isPresent()) {
+            return Html.all(
+                    p(text(
+                            IncidentMessage.RESTORED,
+                            format.exactMoment(summary.restored(incident).get()))),
+                    when(summary.isRestorable(incident), lastGood));
+        }
         return summary.source(incident.lastGood())
                 .map(source -> Html.all(
-                        p(
-                                ChangesPageMessage.LAST_GOOD,
-                                " ",
-                                link(
-                                        SelectedMoment.address(incident.lastGood(), ChangeChart.ID),
-                                        text(ChangesPageMessage.REVISION, Long.toString(incident.lastGoodRevision())))),
+                        lastGood,
                         SelectedMoment.buttons(source, restore(incident, source), namespace),
                         commandBox(data.changes().restoreCommand(incident, summary))))
                 .orElseGet(() -> p(IncidentMessage.NOT_RESTORABLE));

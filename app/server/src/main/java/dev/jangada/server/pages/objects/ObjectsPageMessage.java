@@ -84,5 +84,6 @@ enum ObjectsPageMessage implements Message {
     MANAGER_UNKNOWN,
     MASKED_DIFFERS,
     MANAGERS_HINT,
-    CLUSTER_AT
+    CLUSTER_AT,
+    FAILED_ITS_DRILL
 }

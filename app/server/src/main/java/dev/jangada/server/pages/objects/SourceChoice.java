@@ -9,6 +9,7 @@ import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.CachedValue;
 import dev.jangada.server.data.ClusterData;
@@ -20,10 +21,12 @@ import dev.jangada.server.html.Html;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The sources that a person can choose in the pages: the cluster as it is now, and its backups. */
@@ -41,6 +44,7 @@ final class SourceChoice {
     private final Optional<Problem> problem;
     private final Optional<BackupList> list;
     private final Map<Instant, Long> backupsPerMinute;
+    private final Set<Id> failedDrills;
 
     SourceChoice(LocaleFormat format, ClusterData data) {
         this.format = format;
@@ -51,6 +55,11 @@ final class SourceChoice {
                 : Optional.empty();
         this.problem = known.flatMap(CachedValue.Known::problem);
         this.list = known.flatMap(CachedValue.Known::value);
+        this.failedDrills = list.stream()
+                .flatMap(all -> all.backups().stream())
+                .filter(one -> one.failedDrill().isPresent())
+                .map(one -> one.backup().id())
+                .collect(Collectors.toSet());
         this.backupsPerMinute =
                 backups().stream().collect(Collectors.groupingBy(SourceChoice::minute, Collectors.counting()));
     }
@@ -93,9 +102,14 @@ final class SourceChoice {
 
     private String label(Backup backup) {
         String label = format.text(ObjectsPageMessage.BACKUP_OF, format.moment(backup.time()));
-        return backupsPerMinute.getOrDefault(minute(backup), 0L) > 1
-                ? label + " (" + backup.id().brief() + ")"
-                : label;
+        var details = new ArrayList<>(backup.tags());
+        if (backupsPerMinute.getOrDefault(minute(backup), 0L) > 1) {
+            details.add(backup.id().brief());
+        }
+        if (failedDrills.contains(backup.id())) {
+            details.add(format.text(ObjectsPageMessage.FAILED_ITS_DRILL));
+        }
+        return details.isEmpty() ? label : label + " (" + String.join(", ", details) + ")";
     }
 
     private static Instant minute(Backup backup) {

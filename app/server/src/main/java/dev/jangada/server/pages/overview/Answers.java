@@ -194,6 +194,9 @@ record Answers(
             return Mark.BAD.with(
                     verifications.usable().isPresent() ? OverviewMessage.DAMAGE_FOUND : OverviewMessage.ALL_DAMAGED);
         }
+        if (backups.drills().failed().isPresent()) {
+            return Mark.BAD.with(OverviewMessage.BACKUP_FAILED_DRILL);
+        }
         if (verifications.verified().filter(isPartial).isPresent()) {
             return Mark.PARTIAL.with(text(
                     OverviewMessage.YES_PARTIAL,

@@ -162,6 +162,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 ProtectionTable.ID,
                 OverviewMessage.PROTECTION,
                 new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true),
+                when(data.hasRepository(), p(link(NamespacesPage.ADDRESS, OverviewMessage.BY_NAMESPACE))),
                 when(
                         !holds.isEmpty(),
                         p(link(

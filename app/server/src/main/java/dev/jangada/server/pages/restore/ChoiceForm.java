@@ -20,6 +20,7 @@ final class ChoiceForm {
     static final String KINDS = "kinds";
     static final String NAMES = "names";
     static final String LABELS = "labels";
+    static final String RELEASE = "release";
     static final String EXTENT = "extent";
     static final String STOPPED = "stopped";
     static final String NEW_VOLUMES = "new-volumes";
@@ -55,6 +56,7 @@ final class ChoiceForm {
                 field.apply(KINDS),
                 field.apply(NAMES),
                 field.apply(LABELS),
+                field.apply(RELEASE).strip(),
                 Stream.of(RestoreChoice.Extent.values())
                         .filter(extent -> value(extent).equals(field.apply(EXTENT)))
                         .findFirst()
@@ -75,6 +77,7 @@ final class ChoiceForm {
         fields.put(KINDS, choice.kinds());
         fields.put(NAMES, choice.names());
         fields.put(LABELS, choice.labels());
+        fields.put(RELEASE, choice.release());
         fields.put(EXTENT, value(choice.extent()));
         fields.put(STOPPED, choice.isStopped() ? "1" : "");
         fields.put(NEW_VOLUMES, choice.hasNewVolumes() ? "1" : "");

@@ -1,7 +1,10 @@
 package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.form;
+import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.bullets;
 import static dev.jangada.server.frame.PageParts.command;
 import static dev.jangada.server.frame.PageParts.details;
 import static dev.jangada.server.frame.PageParts.gaps;
@@ -27,6 +30,8 @@ import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.operations.browse.BackupState;
@@ -59,6 +64,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The first step: from which backup, which objects, how far to go. Shows where the cluster differs from the backup, so that the namespace that
@@ -126,8 +132,13 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                     earlier(format));
         }
         Offer from = wanted.orElseGet(() -> usual(good));
+        Stream<ListedBackup> named = good.stream()
+                .filter(one -> one.pin().isPresent() || !one.backup().tags().isEmpty());
         var offered = new ArrayList<>(
-                good.stream().limit(MAX_OFFERED_BACKUPS).map(Offer::of).toList());
+                Stream.concat(good.stream().limit(MAX_OFFERED_BACKUPS), named.limit(MAX_OFFERED_BACKUPS))
+                        .distinct()
+                        .map(Offer::of)
+                        .toList());
         if (!offered.contains(from)) {
             offered.add(from.moment().isPresent() ? 0 : offered.size(), from);
         }
@@ -139,6 +150,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                         h1(title),
                         p(RestorePageMessage.CHOOSE_HINT),
                         FindingList.clusterChange(known.value().flatMap(BackupList::clusterChange))),
+                deletions(format, known.value().orElseThrow(), from),
                 isNothing
                         ? Note.WARN.alert(
                                 chosen.hasValidTarget()
@@ -158,6 +170,34 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                                 " ",
                                 tag("span.quiet", RestorePageMessage.PLANNING_IS_SAFE))),
                 earlier(format));
+    }
+
+    /** The newest backup lacks what was deleted before it, so the comparison with it does not show that. */
+    private static Html deletions(LocaleFormat format, BackupList list, Offer from) {
+        List<Hold> holds = list.holds().stream()
+                .filter(hold -> hold.namespace().isPresent()
+                        && hold.copy()
+                                .filter(copy -> copy.time().isBefore(from.time()))
+                                .isPresent())
+                .toList();
+        return when(
+                !holds.isEmpty(),
+                Note.PLAIN.section("deleted", RestorePageMessage.DELETED_EARLIER, bullets(holds, hold -> {
+                    String namespace = hold.namespace().orElseThrow();
+                    Hold.Copy copy = hold.copy().orElseThrow();
+                    return Html.all(
+                            text(
+                                    hold.reason() == HoldReason.NAMESPACE_DELETED
+                                            ? RestorePageMessage.DELETED_NAMESPACE
+                                            : RestorePageMessage.DELETED_OBJECTS,
+                                    namespace),
+                            " ",
+                            link(
+                                    RestoreAddress.choose()
+                                            .with(ChoiceForm.FROM, copy.source())
+                                            .with(ChoiceForm.NAMESPACE, namespace),
+                                    text(RestorePageMessage.RESTORE_FROM_BEFORE, format.moment(copy.time()))));
+                })));
     }
 
     /** The backup that a link names, even if it is damaged: another backup would restore other objects than the user saw. */
@@ -195,9 +235,9 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                 "b",
                 offer.moment().map(format::longExactMoment).orElseGet(() -> format.longMoment(offer.time())),
                 PlanLabels.revision(format, offer.source()));
-        Html state = Html.all(
-                BackupLabels.with(offer.backup().state()),
-                BackupLabels.flaws(offer.backup().condition()));
+        Html state = BackupLabels.of(offer.backup());
+        List<String> tags =
+                offer.moment().isPresent() ? List.of() : offer.backup().backup().tags();
         Html extent = BackupLabels.extent(offer.backup().backup());
         Html age = text(RestorePageMessage.AGE, format.age(offer.time()), offer.id());
         return choice(
@@ -205,6 +245,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                 offer.source(),
                 isChosen,
                 time,
+                when(!tags.isEmpty(), tag("span", String.join(", ", tags))),
                 tag(
                         "span.small",
                         offer.moment().isPresent()
@@ -326,7 +367,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
     }
 
     private static Html filters(RestoreChoice chosen) {
-        boolean isUsed = !(chosen.kinds() + chosen.names() + chosen.labels()).isEmpty();
+        boolean isUsed = !(chosen.kinds() + chosen.names() + chosen.labels() + chosen.release()).isEmpty();
         return details(
                 isUsed,
                 RestorePageMessage.ONLY_SOME,
@@ -338,7 +379,8 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                                 chosen.kinds(),
                                 "deployments.apps, secrets"),
                         textField(ChoiceForm.NAMES, RestorePageMessage.NAMES, chosen.names(), "web*"),
-                        textField(ChoiceForm.LABELS, RestorePageMessage.LABELS, chosen.labels(), "app=web")));
+                        textField(ChoiceForm.LABELS, RestorePageMessage.LABELS, chosen.labels(), "app=web"),
+                        textField(ChoiceForm.RELEASE, RestorePageMessage.RELEASE, chosen.release(), "wiki")));
     }
 
     private static Html extent(RestoreChoice chosen) {

@@ -6,6 +6,7 @@ import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
 import dev.jangada.kube.cluster.restore.Action;
+import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.operations.restore.ApplyMessage;
@@ -25,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The third step, and the last question. Where objects are deleted, their number is typed, as on the command line. */
+/** The third step, and the last question. As on the command line, the user types the number of deleted objects, or the name of an overwritten PVC. */
 record ConfirmPage(ClusterData data) {
 
     /** The field with the number of deletions. */
@@ -75,7 +76,7 @@ record ConfirmPage(ClusterData data) {
                                                 contents.consequences().indirectDeletions())))),
                         when(deletions + header.count(Action.CHANGE) != 0, p(RestorePageMessage.SAVED_FIRST))),
                 context.may(Role.RESTORE)
-                        ? confirmForm(context, stage, header, deletions, wrong)
+                        ? confirmForm(context, stage, header, contents.consequences(), wrong)
                         : Html.all(
                                 MissingRight.note(context, Role.RESTORE, same),
                                 p(link(RestoreAddress.of(stage.id()), RestorePageMessage.BACK))),
@@ -83,30 +84,51 @@ record ConfirmPage(ClusterData data) {
         return wrong.isPresent() ? page.withStatus(CONFLICT) : page;
     }
 
+    /** What the user must type to confirm a plan; empty if the button is enough. */
+    static Optional<String> expected(ConsequenceSummary consequences) {
+        return consequences
+                .overwrittenPvc()
+                .or(() -> Optional.of(consequences.deletionsToConfirm())
+                        .filter(count -> count > 0)
+                        .map(String::valueOf));
+    }
+
     private Html confirmForm(
-            PageContext context, RestoreStage stage, PlanHeader header, long deletions, Optional<String> wrong) {
+            PageContext context,
+            RestoreStage stage,
+            PlanHeader header,
+            ConsequenceSummary consequences,
+            Optional<String> wrong) {
         LocaleFormat format = context.format();
+        long deletions = consequences.deletionsToConfirm();
+        Optional<String> pvc = consequences.overwrittenPvc();
+        boolean isHarmless = expected(consequences).isEmpty();
         return form(
                 context,
                 RestoreAddress.of(stage.id(), RestoreAddress.CONFIRM),
-                wrong.map(typed -> Note.BAD.alert(text(RestorePageMessage.WRONG_NUMBER, typed, deletions))),
+                wrong.map(typed -> Note.BAD.alert(pvc.map(name -> text(RestorePageMessage.WRONG_PVC, typed, name))
+                        .orElseGet(() -> text(RestorePageMessage.WRONG_NUMBER, typed, deletions)))),
                 when(
-                        deletions != 0,
+                        !isHarmless,
                         tag(
                                 "p.field",
-                                labelFor(NUMBER, text(RestorePageMessage.TYPE_NUMBER, deletions)),
+                                labelFor(
+                                        NUMBER,
+                                        pvc.map(name -> text(RestorePageMessage.TYPE_PVC, name))
+                                                .orElseGet(() -> text(RestorePageMessage.TYPE_NUMBER, deletions))),
                                 tag(
                                         "input#" + NUMBER,
                                         attr("type", "text"),
                                         attr("name", NUMBER),
-                                        attr("inputmode", "numeric"),
+                                        attr("inputmode", pvc.isPresent() ? "text" : "numeric"),
+                                        attr("autocapitalize", "none"),
                                         attr("autocomplete", "off"),
                                         attr("required"),
-                                        attr("size", "6")))),
+                                        attr("size", pvc.isPresent() ? "24" : "6")))),
                 tag(
                         "div.actions",
                         tag(
-                                deletions == 0 ? "button.main" : "button.danger",
+                                isHarmless ? "button.main" : "button.danger",
                                 text(
                                         RestorePageMessage.DO_IT,
                                         PlanLabels.deeds(format, header),

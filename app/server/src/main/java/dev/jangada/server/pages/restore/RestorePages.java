@@ -137,8 +137,9 @@ public final class RestorePages implements PageHandler, FormHandler {
             case RestoreAddress.CONFIRM -> {
                 if (stage.phase() == RestoreStage.Phase.PLANNED) {
                     String typed = form.field(ConfirmPage.NUMBER).strip();
-                    long deletions = ConsequenceSummary.of(plan(stage), 1).deletionsToConfirm();
-                    if (deletions > 0 && !typed.equals(Long.toString(deletions))) {
+                    if (!ConfirmPage.expected(ConsequenceSummary.of(plan(stage), 1))
+                            .orElse(typed)
+                            .equals(typed)) {
                         return new FormAnswer.Show(confirm(context, stage, Optional.of(typed)));
                     }
                 }

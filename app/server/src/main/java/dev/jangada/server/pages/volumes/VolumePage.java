@@ -1,5 +1,6 @@
 package dev.jangada.server.pages.volumes;
 
+import static dev.jangada.server.frame.Forms.labelFor;
 import static dev.jangada.server.frame.PageParts.breadcrumb;
 import static dev.jangada.server.frame.PageParts.button;
 import static dev.jangada.server.frame.PageParts.code;
@@ -15,6 +16,9 @@ import static dev.jangada.server.frame.Tables.rowHead;
 import static dev.jangada.server.frame.Tables.table;
 import static dev.jangada.server.frame.Tables.td;
 import static dev.jangada.server.frame.Tables.tr;
+import static dev.jangada.server.html.Attribute.attr;
+import static dev.jangada.server.html.Attribute.attrIf;
+import static dev.jangada.server.html.Html.each;
 import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
@@ -22,6 +26,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.Forms;
 import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -29,6 +34,7 @@ import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.html.Html;
+import dev.jangada.server.login.Role;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.util.List;
@@ -52,7 +58,7 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                         context.format(),
                         volume.hold().stream().toList(),
                         data.cluster().hints()),
-                volume.best().map(copy -> restore(context.format(), copy)),
+                volume.best().map(copy -> restore(context, copy)),
                 when(
                         !copies.isEmpty(),
                         sheet(
@@ -74,7 +80,37 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                 command(data.commandLine("volumes", "list", name)));
     }
 
-    private Html restore(LocaleFormat format, VolumeInventory.Copy copy) {
+    private Html form(PageContext context, VolumeInventory.Copy best) {
+        Html options = each(
+                volume.copies().stream()
+                        .filter(copy -> copy.data().hasFiles())
+                        .limit(MAX_ROWS)
+                        .toList(),
+                copy -> tag(
+                        "option",
+                        attr("value", copy.source()),
+                        attrIf(copy.equals(best), "selected"),
+                        context.format().moment(copy.data().time()),
+                        " (",
+                        copy.source(),
+                        ")"));
+        return Forms.form(
+                context,
+                VolumesPage.address(volume.name()),
+                tag(
+                        "div.search",
+                        tag(
+                                "p.field.two",
+                                labelFor(VolumesPage.SOURCE_FIELD, VolumesPageMessage.WHICH_COPY),
+                                tag(
+                                        "select#" + VolumesPage.SOURCE_FIELD,
+                                        attr("name", VolumesPage.SOURCE_FIELD),
+                                        options)),
+                        p(tag("button.main", VolumesPageMessage.PLAN_RESTORE))));
+    }
+
+    private Html restore(PageContext context, VolumeInventory.Copy copy) {
+        LocaleFormat format = context.format();
         VolumeName name = volume.name();
         String source = copy.source();
         boolean isDeleted = volume.state() == VolumeInventory.State.DELETED;
@@ -85,6 +121,7 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                 when(
                         copy.data().hasFiles() && !isDeleted,
                         p(VolumesPageMessage.RESTORE_IN_PLACE),
+                        when(context.may(Role.VIEW), form(context, copy)),
                         commandBox(data.commandLine(
                                 "volumes", "restore", name.name(), "-n", name.namespace(), "--from", source))),
                 when(

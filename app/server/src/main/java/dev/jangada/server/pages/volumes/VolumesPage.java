@@ -21,6 +21,8 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.frame.FormAnswer;
+import dev.jangada.server.frame.FormHandler;
 import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -32,13 +34,16 @@ import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.StatePages;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
+import dev.jangada.server.http.Form;
+import dev.jangada.server.jobs.RestoreJobs;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.time.Duration;
 import java.util.Optional;
 
 /** All PVCs of the cluster with the state of their backups, worst first. */
-public record VolumesPage(ClusterData data) implements PageHandler {
+public record VolumesPage(ClusterData data, RestoreJobs restores) implements PageHandler, FormHandler {
+    static final String SOURCE_FIELD = "from";
 
     private static final String NAME_PARAMETER = "name";
     private static final Duration INVENTORY_TTL = Duration.ofSeconds(30);
@@ -95,6 +100,20 @@ public record VolumesPage(ClusterData data) implements PageHandler {
                         ? when(unprotected(inventory) > inventory.count(VolumeInventory.State.HELD), fix())
                         : enable(),
                 when(hasCopies, command(data.commandLine("volumes", "list")))));
+    }
+
+    /** Plans to restore a volume. The plan asks for confirmation, like any other. */
+    @Override
+    public Optional<FormAnswer> answer(PageContext context, Form form) {
+        String name = context.request().parameter(NAME_PARAMETER);
+        String source = form.field(SOURCE_FIELD);
+        // Only what the page offers is opened: any other source may belong to another cluster.
+        return data.volumes().require(data.recently(INVENTORY_TTL)).volumes().stream()
+                .filter(volume -> volume.name().toString().equals(name))
+                .filter(volume ->
+                        volume.copies().stream().anyMatch(copy -> copy.source().equals(source)))
+                .findFirst()
+                .map(volume -> new FormAnswer.GoTo(Address.of("restore", restores.planVolume(volume.name(), source))));
     }
 
     private static long unprotected(VolumeInventory inventory) {

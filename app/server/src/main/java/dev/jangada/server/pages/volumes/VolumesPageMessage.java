@@ -68,5 +68,7 @@ enum VolumesPageMessage implements Message {
     BROWSE,
     STATE_HELD,
     STATE_UNPROTECTED,
-    RESTORE_UNPROTECTED
+    RESTORE_UNPROTECTED,
+    WHICH_COPY,
+    PLAN_RESTORE
 }

@@ -37,7 +37,15 @@ class MassDeletionTest {
         var snapshot =
                 new Snapshot(Instant.EPOCH, id, Optional.empty(), List.of(), "production", "ana", List.of(), "test");
         return new MissingObjects(
-                new Backup(id, snapshot), namespaces, List.of(), objects, objects, true, Map.of(), Optional.empty());
+                new Backup(id, snapshot),
+                namespaces,
+                List.of(),
+                objects,
+                objects,
+                true,
+                Map.of(),
+                Optional.empty(),
+                List.of());
     }
 
     @Test

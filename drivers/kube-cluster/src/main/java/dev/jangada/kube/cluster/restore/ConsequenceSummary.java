@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -164,5 +165,13 @@ public final class ConsequenceSummary {
     /** The number that a user types to confirm the plan: its deletions, and the PVCs that Kubernetes deletes after it. */
     public long deletionsToConfirm() {
         return plannedDeletions + indirectDeletions();
+    }
+
+    /** The name of the PVC whose data the plan overwrites, which a user types to confirm it. */
+    public Optional<String> overwrittenPvc() {
+        return groups().stream()
+                .filter(group -> group.type().overwritesData())
+                .map(group -> group.first().getFirst().object().name())
+                .findFirst();
     }
 }

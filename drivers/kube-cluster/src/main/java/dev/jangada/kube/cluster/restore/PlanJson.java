@@ -159,6 +159,9 @@ final class PlanJson {
         map(json.putObject("nodeMapping"), options.nodeMapping());
         json.put("modifiers", options.modifiers());
         json.put("sourceNamespace", options.sourceNamespace());
+        if (!options.release().isEmpty()) {
+            json.put("release", options.release());
+        }
         json.set("selection", SelectionJson.of(options.selection()));
         return json;
     }
@@ -176,7 +179,8 @@ final class PlanJson {
                 map(json.path("nodeMapping")),
                 json.path("modifiers").asText(),
                 // Plans of the first release have none; their sources always name the namespace.
-                json.path("sourceNamespace").asText("default"));
+                json.path("sourceNamespace").asText("default"),
+                json.path("release").asText(""));
     }
 
     private static void map(ObjectNode json, Map<String, String> map) {

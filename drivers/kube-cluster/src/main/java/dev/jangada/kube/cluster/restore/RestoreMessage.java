@@ -133,7 +133,9 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NOT_SAVED("data-not-saved"),
     DATA_HOOK_FAILED("data-hook-failed"),
     AWAITING_HELPERS("awaiting-helpers"),
-    AWAITING_USERS("awaiting-users");
+    AWAITING_USERS("awaiting-users"),
+    NO_SUCH_RELEASE("no-such-release"),
+    WHICH_RELEASE("which-release");
 
     private final String code;
 

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param nodeMapping new names of nodes, by their names in the source
  * @param modifiers the content of a resource modifier file, empty for none
  * @param sourceNamespace the namespace of objects that do not name one, as in manifests
+ * @param release the Helm release to which the selection is limited, as {@code NAMESPACE/NAME}; empty for none
  */
 public record RestoreOptions(
         Selection selection,
@@ -29,7 +30,8 @@ public record RestoreOptions(
         Map<String, String> namespaceMapping,
         Map<String, String> nodeMapping,
         String modifiers,
-        String sourceNamespace) {
+        String sourceNamespace,
+        String release) {
 
     /** Creates missing objects, with their {@code managedFields}, and changes no existing one. */
     public static final RestoreOptions DEFAULT = new RestoreOptions(
@@ -50,6 +52,45 @@ public record RestoreOptions(
         nodeMapping = Map.copyOf(nodeMapping);
     }
 
+    /** Options that are not limited to a Helm release. */
+    public RestoreOptions(
+            Selection selection,
+            ExistingPolicy existing,
+            VolumePolicy volumes,
+            Set<RestoreFlag> flags,
+            List<String> statusKinds,
+            Map<String, String> namespaceMapping,
+            Map<String, String> nodeMapping,
+            String modifiers,
+            String sourceNamespace) {
+        this(
+                selection,
+                existing,
+                volumes,
+                flags,
+                statusKinds,
+                namespaceMapping,
+                nodeMapping,
+                modifiers,
+                sourceNamespace,
+                "");
+    }
+
+    /** Limits the selection to a Helm release. */
+    public RestoreOptions withRelease(String other) {
+        return new RestoreOptions(
+                selection,
+                existing,
+                volumes,
+                flags,
+                statusKinds,
+                namespaceMapping,
+                nodeMapping,
+                modifiers,
+                sourceNamespace,
+                other);
+    }
+
     /** Replaces the selection. */
     public RestoreOptions with(Selection other) {
         return new RestoreOptions(
@@ -61,7 +102,8 @@ public record RestoreOptions(
                 namespaceMapping,
                 nodeMapping,
                 modifiers,
-                sourceNamespace);
+                sourceNamespace,
+                release);
     }
 
     /** Replaces the policy for existing objects. */
@@ -75,7 +117,8 @@ public record RestoreOptions(
                 namespaceMapping,
                 nodeMapping,
                 modifiers,
-                sourceNamespace);
+                sourceNamespace,
+                release);
     }
 
     /** Replaces the policy for volumes. */
@@ -89,7 +132,8 @@ public record RestoreOptions(
                 namespaceMapping,
                 nodeMapping,
                 modifiers,
-                sourceNamespace);
+                sourceNamespace,
+                release);
     }
 
     /** Replaces the boolean options. */
@@ -103,7 +147,8 @@ public record RestoreOptions(
                 namespaceMapping,
                 nodeMapping,
                 modifiers,
-                sourceNamespace);
+                sourceNamespace,
+                release);
     }
 
     /** Turns a boolean option on. */

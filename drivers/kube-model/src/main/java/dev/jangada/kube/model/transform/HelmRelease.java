@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -47,6 +49,15 @@ public final class HelmRelease {
     /** The manifest in a record, without hooks; empty if the record cannot be read. */
     public static Optional<String> manifestOf(JsonNode object) {
         return content(object).map(content -> content.path("manifest").asText());
+    }
+
+    /** The hooks in a record, each as {@code KIND/NAME}. */
+    public static Set<String> hooksOf(JsonNode object) {
+        return content(object).stream()
+                .flatMap(content -> content.path("hooks").valueStream())
+                .map(hook ->
+                        hook.path("kind").asText() + "/" + hook.path("name").asText())
+                .collect(Collectors.toSet());
     }
 
     /** Replaces the names of namespaces, if the object is a readable release record. */

@@ -3,7 +3,9 @@ package dev.jangada.operations.fleet.document;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.status.ApiStatus;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import java.util.Optional;
  * @param hasRecorder whether {@link RecorderDocument} is worth a request
  * @param verdict what {@code status} said; empty in the documents of older versions
  * @param incident when the recorder last detected a mass deletion
+ * @param pause the last pause of the schedule
  */
 public record StatusDocument(
         String cluster,
@@ -39,7 +42,8 @@ public record StatusDocument(
         Optional<Instant> certificateExpiry,
         boolean hasRecorder,
         Optional<ReportedVerdict> verdict,
-        Optional<Instant> incident) {
+        Optional<Instant> incident,
+        Optional<SchedulePause> pause) {
     /** The name of the file in {@code status/}. */
     public static final String FILE = "cluster.json";
 
@@ -123,6 +127,7 @@ public record StatusDocument(
         DocumentJson.put(json, "certificateExpiry", certificateExpiry);
         verdict.ifPresent(known -> known.addTo(json));
         DocumentJson.put(json, "incident", incident);
+        pause.ifPresent(last -> json.set("pause", last.json()));
         return json.put("recorder", hasRecorder).toString();
     }
 
@@ -150,7 +155,8 @@ public record StatusDocument(
                         json.optional("certificateExpiry").map(DocumentJson::time),
                         json.path("recorder").asBoolean(),
                         ReportedVerdict.in(json),
-                        json.optional("incident").map(DocumentJson::time)));
+                        json.optional("incident").map(DocumentJson::time),
+                        json.optional("pause").flatMap(SchedulePause::of)));
     }
 
     private static Run run(JsonNode json) {

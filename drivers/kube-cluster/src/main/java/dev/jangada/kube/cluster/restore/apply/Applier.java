@@ -240,6 +240,7 @@ public final class Applier {
             }
             objects.setUnprovisioned(filler.provision());
             writePostponed();
+            objects.finish();
             filler.fill();
             withOwnersLater.forEach(this::setOwners);
             volumes.awaitAll().forEach((entry, reason) -> journal.writeResult(EntryResult.failed(entry, reason)));

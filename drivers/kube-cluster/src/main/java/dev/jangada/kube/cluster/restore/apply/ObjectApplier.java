@@ -403,4 +403,9 @@ final class ObjectApplier {
                         Json.bytes(patch)))
                 .object();
     }
+
+    /** To be called after the last write. */
+    void finish() {
+        deleter.finish();
+    }
 }

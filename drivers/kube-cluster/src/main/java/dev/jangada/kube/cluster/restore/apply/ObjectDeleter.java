@@ -45,12 +45,19 @@ final class ObjectDeleter {
     private final Requests requests;
     private final DriftDetector drift;
     private final VolumeRetention volumes;
+    private final DeletionNotices notices;
 
     ObjectDeleter(RestoreTarget target, Requests requests, DriftDetector drift) {
         this.target = target;
         this.requests = requests;
         this.drift = drift;
         this.volumes = new VolumeRetention(target, requests);
+        this.notices = new DeletionNotices(requests);
+    }
+
+    /** To be called after the last deletion. */
+    void finish() {
+        notices.end();
     }
 
     /**
@@ -118,6 +125,7 @@ final class ObjectDeleter {
     }
 
     private boolean delete(PlanEntry entry, KubeObject planned, String propagation) throws ApiStatusException {
+        notices.announce(entry.namespace());
         KubeObject live = planned;
         for (int attempt = 1; ; attempt++) {
             try {

@@ -32,6 +32,7 @@ public enum ConsequenceType implements Message {
     VOLUME_EXPANDED("volume-expanded", Category.EXTERNAL),
     ARGO_CD_REVERTS("argo-cd-reverts", Category.REVERTED),
     FLUX_REVERTS("flux-reverts", Category.REVERTED),
+    HELM_REVERTS("helm-reverts", Category.REVERTED),
     COPY_TRACKED("copy-tracked", Category.REVERTED),
     AUTOSCALER_OVERRIDES("autoscaler-overrides", Category.REVERTED),
     BACKEND_STOPS("backend-stops", Category.DISRUPTION),
@@ -69,6 +70,7 @@ public enum ConsequenceType implements Message {
     VOLUME_EMPTY("volume-empty", Category.NOTICE),
     NEW_NODE_PORTS("new-node-ports", Category.NOTICE),
     HELM_ROLLED_BACK("helm-rolled-back", Category.NOTICE),
+    HELM_RELEASE_MISSING("helm-release-missing", Category.NOTICE),
     ROLLOUT_HELD("rollout-held", Category.NOTICE),
     CONFIG_IN_USE("config-in-use", Category.NOTICE),
     DEFAULT_CLASS("default-class", Category.NOTICE);
@@ -89,11 +91,13 @@ public enum ConsequenceType implements Message {
             NEW_NODE_PORTS,
             NEW_TOKEN,
             BACKEND_MISSING,
+            HELM_REVERTS,
+            HELM_RELEASE_MISSING,
             HELM_ROLLED_BACK,
             ROLLOUT_HELD,
             CONFIG_IN_USE);
     private static final Set<ConsequenceType> DETAIL_IN_SENTENCE =
-            EnumSet.of(ARGO_CD_REVERTS, FLUX_REVERTS, COPY_TRACKED, UNKNOWN);
+            EnumSet.of(ARGO_CD_REVERTS, FLUX_REVERTS, HELM_REVERTS, HELM_RELEASE_MISSING, COPY_TRACKED, UNKNOWN);
 
     /** The headings under which consequences are shown. */
     public enum Category {

@@ -20,6 +20,7 @@ import dev.jangada.kube.cluster.restore.plan.ExistingObjectRules.Decision;
 import dev.jangada.kube.cluster.restore.plan.LiveIndex.Found;
 import dev.jangada.kube.cluster.restore.source.CopiedServices;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
+import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
@@ -406,31 +407,35 @@ final class KindPlanner {
         PlanEntry entry = context.data()
                 .withWarning(
                         source, context.consequences().analyze(builder.build(), current, tree, Optional.of(source)));
-        to.add(HelmRules.Revision.of(desired)
+        to.add(HelmRevision.of(desired)
                 .map(revision -> rollBack(entry, revision))
+                .or(() -> context.helm().of(source, entry.target()).map(consequence -> with(entry, consequence)))
                 .orElse(entry));
     }
 
+    private static PlanEntry with(PlanEntry entry, Consequence more) {
+        return entry.toBuilder()
+                .consequences(Stream.concat(entry.consequences().stream(), Stream.of(more))
+                        .toList())
+                .build();
+    }
+
     /** Plans to delete the records that compete with a restored revision of a Helm release. */
-    private PlanEntry rollBack(PlanEntry entry, HelmRules.Revision revision) {
-        List<HelmRules.Revision> competitors =
+    private PlanEntry rollBack(PlanEntry entry, HelmRevision revision) {
+        List<HelmRevision> competitors =
                 helm.competitors(revision, entry.namespace(), entry.source().namespace());
         if (competitors.isEmpty()) {
             return entry;
         }
         Reason reason =
                 Reason.of(RestoreMessage.HELM_OTHER_REVISION, revision.release(), Integer.toString(revision.number()));
-        for (HelmRules.Revision competitor : competitors) {
+        for (HelmRevision competitor : competitors) {
             // Taken from the index, so that --prune does not plan it again.
-            var _ = live.take(entry.namespace(), competitor.name());
+            var _ = live.take(entry.namespace(), competitor.key().name());
             context.target()
-                    .get(kind, entry.namespace(), competitor.name())
+                    .get(kind, entry.namespace(), competitor.key().name())
                     .ifPresent(record -> delete(record, Optional.of(reason)));
         }
-        var rolledBack = new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), "");
-        return entry.toBuilder()
-                .consequences(Stream.concat(entry.consequences().stream(), Stream.of(rolledBack))
-                        .toList())
-                .build();
+        return with(entry, new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), ""));
     }
 }

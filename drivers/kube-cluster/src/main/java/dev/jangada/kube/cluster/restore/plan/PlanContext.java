@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param consequences finds what the cluster does after a write
  * @param comparison removes what only one of two compared sides has
  * @param data decides which PVCs get their backed-up files
+ * @param helm finds what Helm does with restored parts of a release
  * @param key the key of the plan's fingerprints
  */
 record PlanContext(
@@ -43,6 +44,7 @@ record PlanContext(
         ConsequenceAnalyzer consequences,
         Sanitizer comparison,
         DataRules data,
+        HelmConsequences helm,
         FingerprintKey key) {
 
     /** Removes what must not be restored. */

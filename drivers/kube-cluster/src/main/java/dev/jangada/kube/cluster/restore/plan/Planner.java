@@ -118,6 +118,7 @@ public final class Planner {
                         this.target,
                         inventory,
                         ConsequenceAnalyzer.Origin.of(source, target) == ConsequenceAnalyzer.Origin.SAME_CLUSTER),
+                new HelmConsequences(source, this.target, objects, options, inventory::hasNamespace),
                 key);
     }
 
@@ -372,7 +373,7 @@ public final class Planner {
         if (missingOwners > 0 && !verbatim) {
             notes.add(Reason.of(RestoreMessage.OWNERS_OUTSIDE, Long.toString(missingOwners)));
         }
-        if (scope.onlyRequired()) {
+        if (scope.onlyRequired() && options.release().isEmpty()) {
             notes.add(Reason.of(RestoreMessage.CLUSTER_SCOPE));
         }
         if (options.has(RestoreFlag.MANAGED_FIELDS) && !findings.hasManagedFields() && !verbatim) {

@@ -4,6 +4,7 @@ import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.apply.DriftDetector;
+import dev.jangada.kube.cluster.restore.source.ReleaseScope;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
@@ -74,6 +75,7 @@ final class PruneRules {
     /** Whether an object of the target that the source does not have is pruned. */
     boolean prunes(KubeObject live) {
         return options.selection().matches(original(live))
+                && (options.release().isEmpty() || ReleaseScope.isMarked(original(live), options.release()))
                 && covered.matches(original(live))
                 && source.isWithinLimits(original(live))
                 && (live.namespace().isEmpty()

@@ -10,12 +10,14 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.VolumeSnapshots;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Decides which cluster-scoped objects are restored if only some namespaces are selected: those that the objects in these namespaces need.
  * That is the Namespaces themselves, the PersistentVolumes of their claims, the contents of their VolumeSnapshots, and the definitions and
- * classes that the target lacks. {@code --include-cluster-resources}, or selecting kinds by name, restores all others too.
+ * classes that the target lacks. {@code --include-cluster-resources}, or selecting kinds by name, restores all others too. A restore of a
+ * Helm release is limited to the objects of that release, in any scope.
  */
 public final class ClusterScope {
 
@@ -23,6 +25,8 @@ public final class ClusterScope {
     private final Selection selection;
     private final boolean onlyRequired;
     private final Predicate<ObjectKey> isRestored;
+    private final Optional<ReleaseScope> release;
+    private final boolean isCopy;
 
     /**
      * The scope of one restore.
@@ -32,12 +36,17 @@ public final class ClusterScope {
     ClusterScope(ObjectSource source, RestoreOptions options, Predicate<ObjectKey> isRestored) {
         this.source = source;
         this.selection = options.selection();
-        this.onlyRequired = !selection.namespaces().isEmpty()
-                && selection.kinds().isEmpty()
-                && selection.clusterScoped()
-                && !options.has(RestoreFlag.INCLUDE_CLUSTER_RESOURCES)
-                && !options.has(RestoreFlag.VERBATIM);
+        this.onlyRequired = !options.release().isEmpty()
+                || (!selection.namespaces().isEmpty()
+                        && selection.kinds().isEmpty()
+                        && selection.clusterScoped()
+                        && !options.has(RestoreFlag.INCLUDE_CLUSTER_RESOURCES)
+                        && !options.has(RestoreFlag.VERBATIM));
         this.isRestored = isRestored;
+        this.release = Optional.of(options)
+                .filter(_ -> !options.release().isEmpty())
+                .map(_ -> new ReleaseScope(source, options));
+        this.isCopy = !options.namespaceMapping().isEmpty();
     }
 
     /** Whether only required cluster-scoped objects are restored. */
@@ -49,7 +58,10 @@ public final class ClusterScope {
     public boolean mayInclude(ResourceKind kind) {
         return !onlyRequired
                 || kind.namespaced()
-                || kind.groupKind().equals(RestoredKinds.NAMESPACE)
+                // The namespace of a release is created if it is missing, and is otherwise left alone.
+                || (kind.groupKind().equals(RestoredKinds.NAMESPACE)
+                        ? release.isEmpty()
+                        : release.filter(its -> !isCopy && its.has(kind)).isPresent())
                 || kind.groupKind().equals(RestoredKinds.CRD)
                 || kind.groupKind().equals(RestoredKinds.PV)
                 || kind.groupKind().equals(VolumeSnapshots.CONTENT);
@@ -58,6 +70,9 @@ public final class ClusterScope {
     /** Whether an object that is selected by name and labels is restored. */
     public boolean includes(KubeObject object, ResourceKind kind) {
         if (!onlyRequired || kind.namespaced() || kind.groupKind().equals(RestoredKinds.NAMESPACE)) {
+            return release.map(its -> kind.namespaced() && its.includes(object)).orElse(true);
+        }
+        if (release.filter(its -> !isCopy && its.includes(object)).isPresent()) {
             return true;
         }
         if (kind.groupKind().equals(RestoredKinds.PV)) {

@@ -1,0 +1,91 @@
+package dev.jangada.kube.cluster.restore.source;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.model.FieldSelector;
+import dev.jangada.kube.model.Glob;
+import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.LabelSelector;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.Selection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * The record of one revision of a Helm release. Helm stores a Secret or ConfigMap for each, and reads the one with the highest number
+ * (pkg/storage of Helm).
+ *
+ * @param release the name of the release, which is in the namespace of the record
+ */
+public record HelmRevision(ObjectKey key, String release, int number, boolean deployed) {
+    private static final String PREFIX = "sh.helm.release.v1.";
+    private static final List<GroupKind> KINDS = List.of(new GroupKind("", "Secret"), new GroupKind("", "ConfigMap"));
+
+    /** Empty for any other object; only records are parsed. */
+    public static Optional<HelmRevision> of(KubeObject object) {
+        if (!object.name().startsWith(PREFIX)) {
+            return Optional.empty();
+        }
+        JsonNode labels = object.tree().at("/metadata/labels");
+        return labels.path("owner").asText().equals("helm")
+                ? Optional.of(new HelmRevision(
+                        object.key(),
+                        labels.path("name").asText(),
+                        labels.path("version").asInt(),
+                        labels.path("status").asText().equals("deployed")))
+                : Optional.empty();
+    }
+
+    /**
+     * The records of one kind.
+     *
+     * @param namespaces none for all
+     */
+    public static List<HelmRevision> in(ObjectSource source, ResourceKind kind, List<Glob> namespaces) {
+        Selection records = Selection.ALL
+                .withNamespaces(namespaces, List.of())
+                .withNames(List.of(Glob.of(PREFIX + "*")), List.of())
+                .withSelectors(LabelSelector.of("owner=helm"), FieldSelector.ALL);
+        var revisions = new ArrayList<HelmRevision>();
+        var _ = source.read(kind, records, object -> of(object).ifPresent(revisions::add));
+        return revisions;
+    }
+
+    /** The record that Helm reads for each release, by {@link #path}. */
+    public static SortedMap<String, HelmRevision> newest(ObjectSource source, List<Glob> namespaces) {
+        var newest = new TreeMap<String, HelmRevision>();
+        KINDS.stream()
+                .flatMap(kind -> source.kinds().find(kind).stream())
+                .filter(kind -> source.coverage().covers(kind.groupKind()))
+                .flatMap(kind -> in(source, kind, namespaces).stream())
+                .forEach(one -> newest.merge(
+                        one.path(), one, BinaryOperator.maxBy(Comparator.comparingInt(HelmRevision::number))));
+        return newest;
+    }
+
+    /** The release that an object belongs to, as {@link #path}, by the annotations that Helm sets since version 3.2. */
+    public static Optional<String> releaseOf(KubeObject object) {
+        JsonNode annotations = object.tree().at("/metadata/annotations");
+        return Optional.of(annotations.path("meta.helm.sh/release-namespace").asText() + "/"
+                        + annotations.path("meta.helm.sh/release-name").asText())
+                // The names appear in commands that users copy.
+                .filter(path -> path.matches("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*"));
+    }
+
+    /** The release, as {@code NAMESPACE/NAME}. */
+    public String path() {
+        return key.namespace() + "/" + release;
+    }
+
+    /** The whole record. */
+    public Optional<KubeObject> read(ObjectSource source) {
+        return source.kinds().find(key.groupKind()).flatMap(kind -> source.get(kind, key.namespace(), key.name()));
+    }
+}

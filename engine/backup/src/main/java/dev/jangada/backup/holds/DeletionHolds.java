@@ -1,0 +1,87 @@
+package dev.jangada.backup.holds;
+
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.read.DeletedObjects;
+import dev.jangada.kube.model.Glob;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Holds the last backup from before a namespace, a PVC or many objects were deleted, until they are back. */
+public final class DeletionHolds {
+    /** Each hold is a tag of every backup, and a cluster for tests can delete hundreds of namespaces a day. */
+    private static final int MAX_HOLDS = 50;
+
+    /** Compares an earlier backup with the new one, as {@link DeletedObjects#between} does. */
+    @FunctionalInterface
+    public interface Comparison {
+        /** Finds nothing. */
+        Comparison NONE = (_, _) -> Optional.empty();
+
+        /** The losses by namespace; empty if they are unknown. */
+        Optional<SortedMap<String, DeletedObjects.Loss>> since(Backup earlier, List<String> namespaces);
+    }
+
+    private final BackupHolds earlier;
+    private final OpenHolds holds;
+    private final Comparison comparison;
+
+    DeletionHolds(BackupHolds earlier, OpenHolds holds, Comparison comparison) {
+        this.earlier = earlier;
+        this.holds = holds;
+        this.comparison = comparison;
+    }
+
+    /** @param routine the namespaces whose deletion the user does not want to hear about */
+    void judge(List<Glob> routine) {
+        earlier.held().forEach(this::endIfBack);
+        // The loss of most objects has a hold with an alarm.
+        if (holds.find(Hold.OBJECTS).filter(Hold::needsAttention).isEmpty()) {
+            earlier.ofThisCluster().findFirst().ifPresent(last -> open(last, routine));
+        }
+        List<Hold> open = holds.all().stream()
+                .filter(hold -> hold.namespace().isPresent())
+                .toList();
+        open.stream()
+                .limit(Math.max(0, open.size() - MAX_HOLDS))
+                .forEach(oldest -> holds.close(oldest.subject(), oldest.reason()));
+    }
+
+    private void endIfBack(Backup held, List<Hold> its) {
+        List<String> namespaces =
+                its.stream().flatMap(hold -> hold.namespace().stream()).toList();
+        if (!namespaces.isEmpty()) {
+            comparison
+                    .since(held, namespaces)
+                    .ifPresent(losses -> its.stream()
+                            .filter(hold -> hold.namespace()
+                                    .filter(name -> !losses.containsKey(name))
+                                    .isPresent())
+                            .forEach(hold -> holds.close(hold.subject(), hold.reason())));
+        }
+    }
+
+    private void open(Backup last, List<Glob> routine) {
+        comparison
+                .since(last, List.of())
+                .ifPresent(losses -> losses.forEach((namespace, loss) -> {
+                    String subject = Hold.ofNamespace(namespace);
+                    // A namespace that is terminating loses its objects over several backups.
+                    boolean isKnown = loss == DeletedObjects.Loss.OBJECTS
+                            && holds.find(subject, HoldReason.NAMESPACE_DELETED).isPresent();
+                    if (!isKnown && routine.stream().noneMatch(glob -> glob.matches(namespace))) {
+                        holds.open(
+                                subject,
+                                loss == DeletedObjects.Loss.NAMESPACE
+                                        ? HoldReason.NAMESPACE_DELETED
+                                        : HoldReason.OBJECTS_DELETED,
+                                Optional.of(Hold.Copy.in(
+                                        last,
+                                        earlier.manifest(last)
+                                                .map(BackupManifest::bytes)
+                                                .orElse(0L))));
+                    }
+                }));
+    }
+}
