@@ -54,6 +54,7 @@ final class SetupTest {
             Instant start = Instant.now();
 
             var terminal = new HostTerminal(node1, "jangada setup");
+            terminal.answer("Name, or Enter for", "production");
             terminal.answer("Repository:", "/srv/backups");
             terminal.answer("Copy, or Enter to skip:", "/srv/copy");
             terminal.answer("Are they the same? [y/N]", "y");

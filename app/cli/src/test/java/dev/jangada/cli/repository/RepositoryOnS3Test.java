@@ -114,7 +114,7 @@ class RepositoryOnS3Test {
                     home, false, (setup + " --repository-ca-file " + server.caFile()).split(" "));
 
             assertThat(made.code()).as(made.out() + made.err()).isZero();
-            assertThat(made.out()).containsPattern("verification +on").doesNotContain("same disk");
+            assertThat(made.out()).containsPattern("on +objects, verification").doesNotContain("same disk");
         }
     }
 

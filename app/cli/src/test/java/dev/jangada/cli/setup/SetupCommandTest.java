@@ -102,7 +102,8 @@ final class SetupCommandTest {
         assertThat(home.resolve(".config")).doesNotExist();
         assertThat(home.resolve("first")).doesNotExist();
         assertThat(succeeds("setup -r ~/first --cluster first --yes"))
-                .containsPattern("verification +on")
+                .containsPattern("The setup of first is complete.\\s+on +objects, verification\\s+off +etcd")
+                .doesNotContain("jangada backup verify")
                 .containsPattern("schedule +off")
                 .contains("first.recovery-sheet.txt");
         String written = Files.readString(settings("first"));
@@ -229,7 +230,7 @@ final class SetupCommandTest {
                     .contains("São iguais?", "Usuário SSH", "não é uma URL")
                     .doesNotContain(FakeReceiver.SECRET);
             assertThat(dialog.out())
-                    .containsPattern("arquivos dos hosts +ativo, 1 de 1 host")
+                    .containsPattern("ativo +objetos, arquivos dos hosts")
                     .containsPattern("volumes +inativo +desativado");
             assertThat(knownHosts).isNotEmptyFile();
             assertThat(receiver.await(1).getFirst().json().path("topic").asText())
@@ -383,7 +384,7 @@ final class SetupCommandTest {
             assertThat(succeeds("setup --yes --lang pt-BR --copy " + url + login))
                     .containsPattern("segunda cópia +ativo")
                     .contains("nova folha de recuperação");
-            String newer = printSheet("O CAMINHO DE VOLTA", "jangada setup -r " + url);
+            String newer = printSheet("COMO RECUPERAR", "jangada setup -r " + url);
             assertThat(opens("first", older)).isZero();
             assertThat(opens("first", newer)).isZero();
             assertThat(opens("copy", "a senha do farol")).isNotZero();
