@@ -121,6 +121,11 @@ class SetupLockTest {
     /** Wants locks, and nothing else. */
     private final class Person implements SetupDialog, Notices {
         @Override
+        public Optional<String> name(String proposed) {
+            return Optional.empty();
+        }
+
+        @Override
         public boolean locks(long days, Problem consequence) {
             shown.add(consequence.code());
             return true;
