@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -25,6 +26,10 @@ import picocli.CommandLine.Option;
  * decide.
  */
 public final class RepositoryAccessOptions {
+
+    /** The commands that have no options for a repository. */
+    private static final Pattern WITHOUT_REPOSITORY =
+            Pattern.compile("jangada (schedule (?!run)|(hosts|restore) list|notify |recover status)");
 
     private static final String PASSWORD_FILE = "--password-file";
     private static final String PASSWORD_COMMAND = "--password-command";
@@ -126,7 +131,8 @@ public final class RepositoryAccessOptions {
 
     /** A copy gets its holds from the first repository, so that is where they are accepted. */
     private String[] words(Jangada jangada, String[] command, List<String> options) {
-        Stream<String> repository = options.stream();
+        Stream<String> repository =
+                WITHOUT_REPOSITORY.matcher(String.join(" ", command)).lookingAt() ? Stream.empty() : options.stream();
         if (List.of(command).contains("--accept")
                 && cluster(jangada).repository().copy().isPresent()) {
             RepositoryOpener first = cluster(jangada).repository().forFirst();

@@ -20,6 +20,7 @@ import dev.jangada.operations.fleet.FleetReader;
 import dev.jangada.operations.fleet.Overview;
 import dev.jangada.operations.hosts.HostsOfPlatform;
 import dev.jangada.operations.setup.SheetKeys;
+import dev.jangada.operations.source.CommandOptions;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.operations.status.DiagnosedStatus;
 import dev.jangada.problem.ExitCode;
@@ -89,7 +90,7 @@ public final class StatusCommand implements Callable<Integer> {
         StatusRequest plan = collect.plan(name, BackupsReader.opening(cluster.repository()::open));
         if (format == Format.json) {
             DiagnosedStatus found = collect.run(plan, _ -> {});
-            ObjectNode json = StatusJson.of(found.status(), plan.next()::line);
+            ObjectNode json = StatusJson.of(found.status(), new CommandOptions(cluster.hints()), plan.next()::line);
             DiagnosisJson.addTo(json, found.diagnosis());
             found.wal()
                     .ifPresent(wal -> json.putObject("etcdWal")
@@ -106,7 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
             JsonOutput.print(terminal, json);
             return exitCode(found.status());
         }
-        var text = new StatusText(terminal);
+        var text = new StatusText(terminal, new CommandOptions(cluster.hints()));
         text.title(StatusCommandMessage.CLUSTER, name);
         DiagnosedStatus found = collect.run(plan, _ -> {});
         text.cluster(
@@ -150,9 +151,9 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterHosts found = HostsOfPlatform.require(cluster);
         ClusterStatus status = new CollectStatus(cluster, timeout.limit(), Clock.systemUTC()).host(found, name);
         if (format == Format.json) {
-            JsonOutput.print(terminal, StatusJson.of(status));
+            JsonOutput.print(terminal, StatusJson.of(status, new CommandOptions(cluster.hints())));
         } else {
-            var text = new StatusText(terminal);
+            var text = new StatusText(terminal, new CommandOptions(cluster.hints()));
             text.title(StatusCommandMessage.HOST, name);
             text.host(status);
         }

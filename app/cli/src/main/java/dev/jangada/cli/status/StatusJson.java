@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The status of a cluster as JSON; its messages are English. */
@@ -27,8 +28,9 @@ final class StatusJson {
     private StatusJson() {}
 
     /** The status of a whole cluster. */
-    static ObjectNode of(ClusterStatus status, Function<String[], String> command) {
-        ObjectNode json = of(status).set("protection", status.protection().json(status.at(), command));
+    static ObjectNode of(ClusterStatus status, UnaryOperator<String> withOptions, Function<String[], String> command) {
+        ObjectNode json =
+                of(status, withOptions).set("protection", status.protection().json(status.at(), command));
         status.backups().filter(backups -> backups.unreadable().isEmpty()).ifPresent(backups -> {
             ArrayNode holds = json.putArray("holds");
             backups.holds().forEach(hold -> holds.add(hold(hold, command)));
@@ -51,7 +53,8 @@ final class StatusJson {
         return json;
     }
 
-    static ObjectNode of(ClusterStatus status) {
+    /** @param withOptions completes the commands in a finding */
+    static ObjectNode of(ClusterStatus status, UnaryOperator<String> withOptions) {
         ObjectNode json = Json.object()
                 .put("formatVersion", 1)
                 .put("cluster", status.cluster())
@@ -87,7 +90,7 @@ final class StatusJson {
                     .put("severity", finding.severity().name().toLowerCase(Locale.ROOT))
                     .put("area", finding.area().name().toLowerCase(Locale.ROOT))
                     .put("code", finding.sentence().code())
-                    .put("sentence", finding.sentence().getMessage())
+                    .put("sentence", withOptions.apply(finding.sentence().getMessage()))
                     .put("unknown", finding.isUnknown());
             finding.host().ifPresent(host -> one.put("host", host));
         });

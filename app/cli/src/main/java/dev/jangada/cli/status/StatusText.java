@@ -30,16 +30,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A status as text: the overall status, the causes and findings, and then the facts. */
 public final class StatusText {
     private final Terminal terminal;
+    private final UnaryOperator<String> withOptions;
     private final int labelWidth;
     private boolean isAfterEmptyLine;
 
-    public StatusText(Terminal terminal) {
+    /** @param withOptions completes the commands in a finding */
+    StatusText(Terminal terminal, UnaryOperator<String> withOptions) {
         this.terminal = terminal;
+        this.withOptions = withOptions;
         this.labelWidth = Stream.of(
                         StatusCommandMessage.LAST_BACKUP,
                         StatusCommandMessage.CHANGES_FROM,
@@ -106,7 +110,8 @@ public final class StatusText {
     private void findings(List<StatusFinding> findings) {
         if (!findings.isEmpty()) {
             emptyLine();
-            findings.forEach(finding -> terminal.paragraph("* " + terminal.text(finding.sentence())));
+            findings.forEach(
+                    finding -> terminal.paragraph("* " + withOptions.apply(terminal.text(finding.sentence()))));
             terminal.line("");
         }
     }

@@ -24,14 +24,16 @@ final class StatusTextTest {
             180 | (3 min ago)
             """)
     void theAgeOfTheStoredChangesIsExact(int seconds, String expected) {
-        assertThat(new StatusText(new Terminal(
-                                Input.NOTHING,
-                                new PrintWriter(Writer.nullWriter()),
-                                new PrintWriter(Writer.nullWriter()),
-                                false,
-                                false,
-                                Map.of(),
-                                Locale.ENGLISH))
+        assertThat(new StatusText(
+                                new Terminal(
+                                        Input.NOTHING,
+                                        new PrintWriter(Writer.nullWriter()),
+                                        new PrintWriter(Writer.nullWriter()),
+                                        false,
+                                        false,
+                                        Map.of(),
+                                        Locale.ENGLISH),
+                                text -> text)
                         .storedUpTo(STORED, STORED.plusSeconds(seconds)))
                 .endsWith(expected);
     }

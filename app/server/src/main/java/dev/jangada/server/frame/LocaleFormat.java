@@ -4,6 +4,7 @@ import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
 import dev.jangada.operations.source.CommandHints;
+import dev.jangada.operations.source.CommandOptions;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;

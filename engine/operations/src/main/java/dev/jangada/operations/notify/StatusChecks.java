@@ -13,6 +13,7 @@ import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.notify.Topic;
 import dev.jangada.notify.outbox.Check;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.CommandOptions;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -104,8 +105,10 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
     }
 
     private Check failed(String subject, List<StatusFinding> findings) {
-        String text =
-                findings.stream().map(finding -> finding.sentence().in(locale)).collect(Collectors.joining("\n"));
+        String text = findings.stream()
+                .map(finding -> finding.sentence().in(locale))
+                .map(new CommandOptions(cluster.hints()))
+                .collect(Collectors.joining("\n"));
         return Check.failed(subject, code(subject, findings), text, new Faults(cluster, status, locale).of(findings));
     }
 

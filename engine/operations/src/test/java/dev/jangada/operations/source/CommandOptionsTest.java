@@ -1,9 +1,8 @@
-package dev.jangada.server.frame;
+package dev.jangada.operations.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.Selection;
-import dev.jangada.operations.source.CommandHints;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
