@@ -30,6 +30,7 @@ class WeekInBrowserTest {
                     SampleCluster.of(folder, cluster.kubeconfig()).changeable();
             cluster.kubectl("create", "namespace", "shop").orFail();
             cluster.kubectl("create", "-n", "shop", "configmap", "settings").orFail();
+            var _ = new PauseSchedule(served.cluster()).pause(Duration.ofHours(6));
             try (PageServer server = PageServer.start(0, served, (_, link) -> links.add(link));
                     Chromium browser = Chromium.start(folder.resolve("profile"))) {
                 Tab tab = browser.open();
@@ -39,7 +40,6 @@ class WeekInBrowserTest {
                 cluster.kubectl("delete", "namespace", "shop").orFail();
                 backUp(tab, server, "");
                 cluster.kubectl("create", "namespace", "wiki").orFail();
-                var _ = new PauseSchedule(served.cluster()).pause(Duration.ofHours(6));
 
                 Looks.inBothLanguages(tab, server.address() + "/?", "overview-week");
                 assertThat(tab.text()).contains("shop", "paused until");
