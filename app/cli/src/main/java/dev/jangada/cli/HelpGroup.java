@@ -7,9 +7,10 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The groups in which the help of a command shows its options, if it has many. */
 enum HelpGroup {
     SOURCE("--from --to --plan-file --save --dry-run --rehearsal"),
-    SELECTION("--all-namespaces --namespace --selector --include-kinds --exclude-kinds --include-names --exclude-names"
-            + " --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
-            + " --finished-jobs --node-owned"),
+    SELECTION(
+            "--all-namespaces --namespace --release --selector --include-kinds --exclude-kinds --include-names --exclude-names"
+                    + " --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
+                    + " --finished-jobs --node-owned"),
     EXISTING("--existing --force-conflicts --prune --prune-definitions --prune-volumes --confirm"),
     CHANGES("--namespace-mapping --node-mapping --resource-modifiers --stopped --scale-to-zero --suspend-cronjobs"
             + " --keep-service-addresses --drop-finalizers --managed-fields --status"),
@@ -24,6 +25,10 @@ enum HelpGroup {
     }
 
     static HelpGroup of(OptionSpec option) {
+        // Kubespray's release selects no objects, unlike Helm's.
+        if (option.longestName().equals("--release") && option.paramLabel().equals("VERSION")) {
+            return OTHER;
+        }
         for (HelpGroup group : values()) {
             if (group.place(option) >= 0) {
                 return group;

@@ -49,7 +49,8 @@ class EvidenceTest {
         assertThat(ran.out())
                 .startsWith(
                         "Backup audit report for production, 2026-10\n3 backups, 1 verified; no restores, no test restores, 2 failures,")
-                .contains(verified.substring(0, 8), "not verified", "verification failed", "partial", "ana@raft")
+                .contains(
+                        verified.substring(0, 8), "not verified", "verification failed", "objects missing", "ana@raft")
                 .containsPattern(
                         "Last test restore: 2026-09-15 .*, took 1 min 1 s, backup " + verified.substring(0, 8));
     }
@@ -59,7 +60,7 @@ class EvidenceTest {
         CliResult ran = evidence("--month", "2026-10", "-o", "markdown", "--lang", "pt-BR");
         assertThat(ran.out())
                 .startsWith("# Relatório de auditoria dos backups de production, 2026-10\n")
-                .contains("## Backups\n", "|---|---|---|---|---|\n", "falha na verificação", "## Lacunas");
+                .contains("## Backups\n", "|---|---|---|---|---|\n", "falha na verificação", "## Períodos em que");
     }
 
     @Test

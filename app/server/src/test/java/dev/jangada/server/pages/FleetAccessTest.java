@@ -207,7 +207,7 @@ class FleetAccessTest {
                             + " "
                             + request.getLast()
                                     .substring(PREFIX.length())
-                                    .replaceAll("\\?.*", "")
+                                    .replaceAll("[?#].*", "")
                                     .replaceAll("^/backups/[0-9a-f]+$", "/backups/*"));
                 }
             }
@@ -217,6 +217,7 @@ class FleetAccessTest {
                             "GET /",
                             "GET /backups",
                             "GET /backups/*",
+                            "GET /namespaces",
                             "GET /volumes",
                             "GET /drills",
                             "GET /changes",

@@ -41,7 +41,9 @@ public final class EvidenceIndex {
         this.entries.stream()
                 .filter(entry -> entry.kind() == Kind.DAMAGE)
                 .forEach(entry -> damage.merge(
-                        content(entry.about().original(), entry.about().tree().orElse("")), entry, (one, other) -> one.begun().isAfter(other.begun()) ? one : other));
+                        content(entry.about().original(), entry.about().tree().orElse("")),
+                        entry,
+                        (one, other) -> one.begun().isAfter(other.begun()) ? one : other));
         this.pins = this.entries.stream()
                 .filter(entry -> entry.kind() == Kind.PIN || entry.kind() == Kind.UNPIN)
                 .toList();
@@ -68,7 +70,8 @@ public final class EvidenceIndex {
 
     /** The newest record that a check has found a backup damaged, or healed. */
     public Optional<EvidenceEntry> damage(Backup backup) {
-        return Optional.ofNullable(damage.get(content(backup.original().toString(), backup.tree().toString())));
+        return Optional.ofNullable(
+                damage.get(content(backup.original().toString(), backup.tree().toString())));
     }
 
     /** Not the ID, which changes when a repair puts a snapshot back. */

@@ -93,8 +93,8 @@ public final class ReleaseScope {
                     RestoreMessage.NO_SUCH_RELEASE,
                     source.provenance().source(),
                     name,
-                    all.size(),
-                    listed(all.values()));
+                    listed(all.values()),
+                    all.size());
         }
         if (named.size() > 1) {
             throw new Problem(ExitCode.USAGE, RestoreMessage.WHICH_RELEASE, name, listed(named));
