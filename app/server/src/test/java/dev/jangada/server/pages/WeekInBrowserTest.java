@@ -3,12 +3,15 @@ package dev.jangada.server.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.operations.schedule.PauseSchedule;
 import dev.jangada.server.browser.Chromium;
 import dev.jangada.server.browser.Tab;
 import dev.jangada.server.data.ServedCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,8 +29,13 @@ class WeekInBrowserTest {
     @Test
     void aDeletedNamespaceLeadsToTheBackupThatHasIt(@TempDir Path folder) throws Exception {
         try (ControlPlane cluster = ControlPlane.start()) {
-            ServedCluster served =
-                    SampleCluster.of(folder, cluster.kubeconfig()).changeable();
+            SampleCluster sample = SampleCluster.of(folder, cluster.kubeconfig());
+            Files.writeString(
+                    folder.resolve("jangada.yaml"),
+                    "drill: {every: 7d, local: true, etcdBinary: %s, apiServerBinary: %s}\n"
+                            .formatted(Parts.path("etcd"), Parts.path("kube-apiserver")),
+                    StandardOpenOption.APPEND);
+            ServedCluster served = sample.changeable();
             cluster.kubectl("create", "namespace", "shop").orFail();
             cluster.kubectl("create", "-n", "shop", "configmap", "settings").orFail();
             var _ = new PauseSchedule(served.cluster()).pause(Duration.ofHours(6));
@@ -48,6 +56,7 @@ class WeekInBrowserTest {
                 Looks.inBothLanguages(tab, server.address() + "/backups?", "backups-pinned");
                 assertThat(tab.text()).contains("before-upgrade", "pinned until");
                 Looks.inBothLanguages(tab, server.address() + "/drills?", "drills-start");
+                assertThat(tab.text()).contains("Start a drill");
                 Looks.inBothLanguages(tab, server.address() + "/restore?", "restore-deleted");
                 assertThat(tab.text()).contains("Namespace shop was deleted.", "before-upgrade", "Helm release");
                 assertThat(tab.complaints()).isEmpty();
