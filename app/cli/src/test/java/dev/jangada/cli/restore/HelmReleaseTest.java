@@ -77,6 +77,11 @@ class HelmReleaseTest {
             apiVersion: v1
             kind: ConfigMap
             metadata: {name: "{{ .Release.Name }}-added"}
+            ---
+            apiVersion: scheduling.k8s.io/v1
+            kind: PriorityClass
+            metadata: {name: "{{ .Release.Name }}-added"}
+            value: 1
             {{- end }}
             """);
         helm("install wiki CHART --create-namespace");
@@ -128,11 +133,14 @@ class HelmReleaseTest {
                         "the next helm upgrade or helm rollback overwrites these objects",
                         "--release wiki -n docs --existing replace");
         assertThat(restore("--release wiki")).contains("add: --existing replace");
-        assertThat(restore("--release wiki -n docs --existing replace --prune --confirm=2"))
+        assertThat(restore("--release wiki -n docs --existing replace --prune --confirm=3"))
                 .doesNotContain("Helm keeps", "blog");
 
         assertThat(helm("history wiki")).isEqualTo(history);
         assertThat(cluster.api().answers(DOCS + "/configmaps/wiki-added")).isFalse();
+        assertThat(cluster.kubectl("get", "priorityclasses").orFail())
+                .contains("blog-added")
+                .doesNotContain("wiki-added");
         assertThat(mode("blog")).isEqualTo("broken");
         helm("upgrade wiki CHART --reuse-values");
         assertThat(mode("wiki")).isEqualTo("good");

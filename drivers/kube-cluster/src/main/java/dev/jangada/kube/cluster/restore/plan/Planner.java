@@ -165,7 +165,7 @@ public final class Planner {
         try (var writer = new PlanWriter(folder.plan())) {
             List<ResourceKind> kinds = source.kinds().all().stream()
                     .filter(options.selection()::wants)
-                    .filter(scope::mayInclude)
+                    .filter(kind -> scope.mayInclude(kind) || context.pruning().isInRelease(kind))
                     .filter(kind -> source.coverage().covers(kind.groupKind()))
                     .toList();
             if (kinds.isEmpty()) {

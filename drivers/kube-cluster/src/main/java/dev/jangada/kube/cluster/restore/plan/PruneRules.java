@@ -36,6 +36,7 @@ final class PruneRules {
     private final ObjectSource source;
     private final Selection covered;
     private final Sanitizer sanitizer;
+    private final Set<String> releaseKinds;
 
     /** The namespaces of an excerpt, such as manifests, which says nothing about others. Empty for a source that is complete. */
     private final Optional<Set<String>> namespaces;
@@ -46,12 +47,23 @@ final class PruneRules {
                         options.has(RestoreFlag.PRUNE) && from.coverage().excerpt())
                 .map(ObjectSource::usedNamespaces);
         this.options = options;
+        // A copy in another namespace shares its cluster-scoped objects with the original.
+        this.releaseKinds = options.has(RestoreFlag.PRUNE)
+                        && !options.release().isEmpty()
+                        && options.namespaceMapping().isEmpty()
+                ? ReleaseScope.kinds(target.source(), options.release())
+                : Set.of();
         this.source = source;
         this.covered = source.coverage().selection();
         // Only objects that users have created are pruned. Those of operators are deleted with their owners.
         SanitizeOptions leftOut =
                 options.sanitizeOptions().and(source.coverage().sanitized()).withoutOperatorMade();
         this.sanitizer = new Sanitizer(leftOut, new SourceOwners(target.source(), leftOut, _ -> true));
+    }
+
+    /** Whether the target's revision of the pruned Helm release has a kind, which the restored revision may lack. */
+    boolean isInRelease(ResourceKind kind) {
+        return releaseKinds.contains(kind.kind()) && !kind.groupKind().equals(RestoredKinds.NAMESPACE);
     }
 
     /** Whether some objects of a kind may be pruned. */
@@ -65,7 +77,7 @@ final class PruneRules {
         boolean incomplete = namespaces.isPresent() && selection.kinds().isEmpty();
         return options.has(RestoreFlag.PRUNE)
                 && !NEVER.contains(groupKind)
-                && (kind.namespaced() || (!narrowed && !incomplete))
+                && (kind.namespaced() || isInRelease(kind) || (!narrowed && !incomplete))
                 && (!DEFINITIONS.contains(groupKind) || options.has(RestoreFlag.PRUNE_DEFINITIONS))
                 && (!VOLUMES.contains(groupKind) || options.has(RestoreFlag.PRUNE_VOLUMES))
                 && selection.wants(kind)

@@ -47,10 +47,7 @@ public final class ReleaseScope {
         this.source = source;
         this.release = options.release();
         this.namespace = release.substring(0, release.indexOf('/'));
-        Optional<JsonNode> record = Optional.ofNullable(
-                        HelmRevision.newest(source, List.of(Glob.of(namespace))).get(release))
-                .flatMap(revision -> revision.read(source))
-                .map(KubeObject::tree);
+        Optional<JsonNode> record = newestRecord(source, release);
         this.kinds = found(KIND, record);
         this.hooks = record.map(HelmRelease::hooksOf).orElse(Set.of());
         Selection inNamespaces =
@@ -66,6 +63,18 @@ public final class ReleaseScope {
                         }
                     });
                 });
+    }
+
+    private static Optional<JsonNode> newestRecord(ObjectSource source, String release) {
+        List<Glob> namespace = List.of(Glob.of(release.substring(0, release.indexOf('/'))));
+        return Optional.ofNullable(HelmRevision.newest(source, namespace).get(release))
+                .flatMap(revision -> revision.read(source))
+                .map(KubeObject::tree);
+    }
+
+    /** The kinds in the newest revision of a release, which is given as {@code NAMESPACE/NAME}. */
+    public static Set<String> kinds(ObjectSource source, String release) {
+        return found(KIND, newestRecord(source, release));
     }
 
     private static Set<String> found(Pattern field, Optional<JsonNode> record) {
