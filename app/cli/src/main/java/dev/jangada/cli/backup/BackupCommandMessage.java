@@ -136,7 +136,8 @@ enum BackupCommandMessage implements Message {
     IS_PINNED,
     IS_PINNED_UNTIL,
     CREATED_PINNED,
-    NO_BACKUPS_TAGGED;
+    NO_BACKUPS_TAGGED,
+    BAD_KEEP_FOR;
 
     /** Which objects a backup holds. */
     static BackupCommandMessage of(Backup.Holds holds) {

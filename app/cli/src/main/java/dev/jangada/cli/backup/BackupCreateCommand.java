@@ -10,7 +10,6 @@ import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.HostAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.DryRunOption;
-import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.ListItemConverter;
@@ -109,7 +108,7 @@ final class BackupCreateCommand implements Callable<Integer> {
         var request = new CreateBackup.Request(inputs(), tags, newCluster, false)
                 .withVolumes(volumes())
                 .withAccepted(accepted)
-                .withKeepFor(Optional.ofNullable(keepFor).map(text -> DurationText.parse("--keep-for", text)));
+                .withKeepFor(Optional.ofNullable(keepFor).map(BackupPinCommand::period));
         boolean withVolumes = request.includesVolumes(cluster);
         Terminal terminal = jangada.terminal();
         ObjectNode json = Json.object();

@@ -3,13 +3,15 @@ package dev.jangada.cli.backup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.cli.access.BackupAccessOptions;
-import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.forget.PinBackup;
+import dev.jangada.problem.Durations;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +23,12 @@ import picocli.CommandLine.Parameters;
 /** {@code jangada backup pin}: keeps a backup whatever the retention rules say. */
 @Command(name = "pin")
 final class BackupPinCommand implements Callable<Integer> {
-    private static final String KEEP_FOR = "--keep-for";
-
     private final Jangada jangada;
 
     @Parameters(paramLabel = "ID", descriptionKey = "backup.pin.id")
     private String id;
 
-    @Option(names = KEEP_FOR, paramLabel = "DURATION", descriptionKey = "backup.pin.keep-for")
+    @Option(names = "--keep-for", paramLabel = "DURATION", descriptionKey = "backup.pin.keep-for")
     private @Nullable String keepFor;
 
     @Mixin
@@ -41,7 +41,7 @@ final class BackupPinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Optional<Duration> period = Optional.ofNullable(keepFor).map(text -> DurationText.parse(KEEP_FOR, text));
+        Optional<Duration> period = Optional.ofNullable(keepFor).map(BackupPinCommand::period);
         try (Repository repository = use.open(jangada)) {
             Backup backup = use.browse(jangada, repository).find(id, false);
             Pin pin = new PinBackup(use.cluster(jangada), repository).pin(backup, period);
@@ -53,6 +53,13 @@ final class BackupPinCommand implements Callable<Integer> {
                             kept(jangada.terminal(), pin));
         }
         return ExitCode.DONE.code();
+    }
+
+    /** Parses {@code --keep-for}. It has no minutes, because "3m" means three months in the retention rules. */
+    static Duration period(String text) {
+        return Durations.parse(text)
+                .filter(_ -> !text.toLowerCase(Locale.ROOT).contains("m"))
+                .orElseThrow(() -> new Problem(ExitCode.USAGE, BackupCommandMessage.BAD_KEEP_FOR, text));
     }
 
     /** For how long a pin keeps its backup. */

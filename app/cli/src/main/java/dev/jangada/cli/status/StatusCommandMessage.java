@@ -82,5 +82,6 @@ public enum StatusCommandMessage implements Message {
     NEXT_STEP,
     STEP_OF_PLATFORM,
     HOLD_COLUMNS,
-    LACKS_PARTS
+    LACKS_PARTS,
+    VERDICT_OK_PAUSED
 }

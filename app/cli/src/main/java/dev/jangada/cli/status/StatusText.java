@@ -12,6 +12,7 @@ import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.DrillStatus;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.VolumeStatus;
@@ -100,7 +101,11 @@ public final class StatusText {
     private void verdict(ClusterStatus status) {
         StatusCommandMessage verdict = switch (status.verdict()) {
             case OK ->
-                status.incident().isPresent() ? StatusCommandMessage.VERDICT_OK_BUT : StatusCommandMessage.VERDICT_OK;
+                status.incident()
+                        .map(incident -> incident.type() == FindingType.SCHEDULE_PAUSED
+                                ? StatusCommandMessage.VERDICT_OK_PAUSED
+                                : StatusCommandMessage.VERDICT_OK_BUT)
+                        .orElse(StatusCommandMessage.VERDICT_OK);
             case DEGRADED -> status.isUnknown() ? StatusCommandMessage.UNKNOWN : StatusCommandMessage.VERDICT_DEGRADED;
             case DOWN -> StatusCommandMessage.VERDICT_DOWN;
         };

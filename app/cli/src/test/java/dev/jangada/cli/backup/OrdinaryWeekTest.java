@@ -140,6 +140,32 @@ class OrdinaryWeekTest {
     }
 
     @Test
+    void anEmptyNamespaceOfTheSameNameEndsNoHold() {
+        createShop(1);
+        must("backup create");
+        String before = ids("").getFirst();
+        deleteShop();
+        createShop(0);
+        must("schedule run");
+        must("schedule run");
+
+        assertThat(ids("")).contains(before);
+        assertThat(status()).contains("Objects were deleted in namespace shop", "backup:" + before);
+    }
+
+    @Test
+    void aPeriodInMonthsIsNotReadAsMinutes() {
+        CliResult refused = user.run("backup", "create", "--tag", "audit", "--keep-for", "3m");
+        assertThat(refused.code()).isEqualTo(ExitCode.USAGE.code());
+        assertThat(refused.err()).contains("90d");
+
+        must("backup create --tag audit --keep-for 90d");
+        must("backup create");
+        assertThat(user.run("backup", "forget", "audit", "--yes").code()).isEqualTo(ExitCode.REFUSED.code());
+        assertThat(must("backup forget --dry-run")).containsPattern("pinned until [\\d-]+ [\\d:]+ UTC");
+    }
+
+    @Test
     void manyDeletedObjectsStayVisibleUntilTheyAreDismissed() {
         createShop(12);
         must("backup create");
@@ -150,7 +176,7 @@ class OrdinaryWeekTest {
         cluster.api().delete(SHOP + "/secrets");
         must("schedule run");
         must("schedule run");
-        assertThat(status()).contains("many objects were deleted in namespace shop", "--accept namespace:shop");
+        assertThat(status()).contains("Objects were deleted in namespace shop", "--accept namespace:shop");
 
         must("backup create --accept namespace:shop");
         assertThat(status()).doesNotContain("shop");
@@ -178,7 +204,9 @@ class OrdinaryWeekTest {
         Files.move(folder.resolve("state"), folder.resolve("state of another machine"));
         assertThat(must("schedule run")).contains("paused until");
         assertThat(ids("")).isEqualTo(before);
-        assertThat(status()).contains("Scheduled backups are paused until", "jangada schedule resume");
+        assertThat(status())
+                .contains("Scheduled backups are paused until", "jangada schedule resume")
+                .doesNotContain("objects are missing");
 
         must("schedule resume");
         must("schedule run");

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Keeps a backup whatever the retention rules say.
  *
  * @param until when it ends; empty if it lasts until the backup is unpinned
- * @param isExplicit whether a user has pinned the backup after its creation, which also protects it from removal by ID
+ * @param isExplicit whether a user has asked for the pin, and not only for a tag, which also protects it from removal by ID
  */
 public record Pin(Optional<Instant> until, boolean isExplicit) {
     /** How long a backup is pinned if it is created with a tag. */
@@ -19,7 +19,8 @@ public record Pin(Optional<Instant> until, boolean isExplicit) {
         return NumberTag.KEEP_FOR.in(backup.snapshot().tags()).stream()
                 .filter(seconds ->
                         seconds > 0 && seconds < Duration.ofDays(1_000_000).toSeconds())
-                .mapToObj(seconds -> new Pin(Optional.of(backup.time().plusSeconds(seconds)), false))
+                .mapToObj(seconds ->
+                        new Pin(Optional.of(backup.time().plusSeconds(seconds)), seconds != OF_TAGGED.toSeconds()))
                 .findFirst();
     }
 

@@ -50,7 +50,7 @@ public final class DeletedObjects {
     public enum Loss {
         /** It is gone, or being deleted. */
         NAMESPACE,
-        /** A PVC, or {@link #MANY} other objects. */
+        /** A PVC or {@link #MANY} other objects; or any, if it was deleted and created again. */
         OBJECTS
     }
 
@@ -59,7 +59,8 @@ public final class DeletedObjects {
     /**
      * Compares two backups.
      *
-     * @param namespaces which ones to compare. If there are none, all are, but for speed only in PVCs and in kinds that have fewer objects now
+     * @param namespaces those that are known to have had a loss, which lasts while any object is missing. If there are none, all are compared,
+     *     but for speed only in PVCs and in kinds that have fewer objects now
      * @return by namespace
      * @throws Problem if one of the backups is damaged
      */
@@ -90,11 +91,22 @@ public final class DeletedObjects {
             }
         }
         counts.forEach((namespace, count) -> {
-            if (count >= MANY) {
+            if (count >= MANY || !namespaces.isEmpty() || isRecreated(before, after, namespace)) {
                 losses.putIfAbsent(namespace, Loss.OBJECTS);
             }
         });
         return losses;
+    }
+
+    private static boolean isRecreated(BackupSource before, BackupSource after, String namespace) {
+        return !uid(before, namespace).equals(uid(after, namespace));
+    }
+
+    private static Optional<JsonNode> uid(BackupSource backup, String namespace) {
+        return backup.kinds()
+                .find(NAMESPACE)
+                .flatMap(kind -> backup.get(kind, "", namespace))
+                .map(object -> object.tree().at("/metadata/uid"));
     }
 
     private static void missing(

@@ -2,6 +2,7 @@ package dev.jangada.backup.retention;
 
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.problem.LocalizedMessage;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,7 +48,8 @@ public sealed interface KeepReason {
         @Override
         public String in(Locale locale) {
             return pin.until()
-                    .map(end -> RetentionMessage.KEPT_PINNED_UNTIL.in(locale, end))
+                    .map(end -> LocalizedMessage.of(RetentionMessage.KEPT_PINNED_UNTIL, end)
+                            .in(locale))
                     .orElseGet(() -> RetentionMessage.KEPT_PINNED.in(locale));
         }
     }

@@ -46,11 +46,9 @@ public record MissingObjects(
                     .toList();
         }
 
-        /** The other namespaces, if they still lack a PVC or many objects. */
+        /** The other namespaces, if they still lack objects. */
         public List<String> incompleteNamespaces() {
-            return missing.isSignificant()
-                    ? missing.byNamespace.keySet().stream().sorted().toList()
-                    : List.of();
+            return missing.byNamespace.keySet().stream().sorted().toList();
         }
     }
 
