@@ -212,7 +212,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                         when(
                                 !backup.backup().tags().isEmpty(),
                                 tag("br"),
-                                tag("b", String.join(", ", backup.backup().tags()))),
+                                tag("b.tags", String.join(", ", backup.backup().tags()))),
                         backup.pin().map(pin -> Html.all(tag("br"), tag("span.small", BackupLabels.pin(format, pin)))),
                         when(backup.isMisdated(), tag("br"), Mark.WARN.with(BackupsMessage.MISDATED)),
                         backup.restore()
