@@ -90,7 +90,7 @@ final class StatusJson {
                     .put("severity", finding.severity().name().toLowerCase(Locale.ROOT))
                     .put("area", finding.area().name().toLowerCase(Locale.ROOT))
                     .put("code", finding.sentence().code())
-                    .put("sentence", withOptions.apply(finding.sentence().getMessage()))
+                    .put("sentence", withOptions.apply(finding.sentence().in(Locale.ENGLISH)))
                     .put("unknown", finding.isUnknown());
             finding.host().ifPresent(host -> one.put("host", host));
         });
