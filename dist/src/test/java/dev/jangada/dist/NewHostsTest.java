@@ -102,6 +102,9 @@ class NewHostsTest {
             String refusal = assertRefused(station, recover, first);
             var _ = first.shell("kubeadm reset --force");
             String installation = must(station, printed(refusal, "jangada setup"));
+            assertThat(must(station, "jangada backup export --installation /tmp/exported"))
+                    .contains("sh /tmp/exported/");
+            assertThat(station.must("cat /tmp/exported/*")).contains("serviceSubnet", first.address());
             assertThat(must(station, printed(installation, "sh /") + " " + NewMachines.PREFLIGHT))
                     .contains("jangada recover run --from backup:");
             String report = must(station, recover);

@@ -28,7 +28,13 @@ final class Credentials {
         credentials.write("ca", authority.self());
         credentials.write(
                 "server",
-                authority.server("kube-apiserver", "127.0.0.1", "localhost", "10.233.0.1", "kubernetes.default.svc"));
+                authority.server(
+                        "kube-apiserver",
+                        "127.0.0.1",
+                        "localhost",
+                        "10.233.0.1",
+                        "kubernetes.default.svc",
+                        "kubernetes"));
         credentials.write("proxy", authority.client("proxy"));
         // Only its key pair matters: tokens are signed with it.
         Identity tokens = authority.client("service-account");

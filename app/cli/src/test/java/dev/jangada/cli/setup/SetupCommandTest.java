@@ -291,6 +291,10 @@ final class SetupCommandTest {
             assertThat(away.code()).as(away.out() + away.err()).isZero();
             assertThat(away.out()).contains("retention stay off");
             assertThat(settings("prod")).content().contains("# Ask Ana first", "# onFailure");
+            assertThat(run("setup --yes --address node1=127.0.0.9").code()).isEqualTo(ExitCode.INCOMPLETE.code());
+            CliResult moved = CliResult.typing(Map.of("HOME", home.toString()), "y\n127.0.0.1\n", words("setup"));
+            assertThat(moved.code()).as(moved.out() + moved.err()).isZero();
+            assertThat(moved.err()).contains("New address of node1");
             assertThat(run("hosts list --connect").out()).containsPattern("node1 .* known +not ready for recovery");
 
             try (ControlPlane reinstalled = start()) {
