@@ -247,7 +247,7 @@ class IncidentsTest {
         CliResult restored = CliResult.withEnvironment(
                 Map.of(
                         "XDG_STATE_HOME",
-                        folder.resolve("state").toString(),
+                        user.folder().resolve("state").toString(),
                         "XDG_CACHE_HOME",
                         folder.resolve("cache").toString()),
                 false,
