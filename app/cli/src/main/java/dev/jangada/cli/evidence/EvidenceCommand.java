@@ -3,6 +3,7 @@ package dev.jangada.cli.evidence;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.MonthReport;
 import dev.jangada.cli.access.ClusterNameOption;
@@ -20,6 +21,8 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +75,7 @@ public final class EvidenceCommand implements Callable<Integer> {
             throw new Problem(ExitCode.USAGE, EvidenceCommandMessage.DRILL_OR_MONTH);
         }
         MonthReport report;
+        var failures = new LinkedHashMap<EvidenceEntry, List<String>>();
         try (Repository repository = access.open(jangada)) {
             var stored = new BrowseRepository(cluster.applyTo(jangada.globals().cluster()), repository);
             String name = stored.clusterName().orElseGet(stored.cluster().backups()::requireClusterName);
@@ -82,11 +86,17 @@ public final class EvidenceCommand implements Callable<Integer> {
             BackupListing listing = stored.list(Optional.of(name));
             listing.damaged().forEach(jangada.terminal()::warn);
             report = listing.month(name, wanted, jangada.globals().settings().schedule()::maxAgeOf, clock);
+            if (output != Format.json) {
+                // Drills have reports of their own.
+                report.events().stream()
+                        .filter(entry -> !entry.good() && entry.kind() != Kind.DRILL)
+                        .forEach(entry -> failures.put(entry, stored.remarks(entry)));
+            }
         }
 
         switch (output) {
-            case text -> new EvidenceReportText(jangada.terminal(), report, false).print();
-            case markdown -> new EvidenceReportText(jangada.terminal(), report, true).print();
+            case text -> new EvidenceReportText(jangada.terminal(), report, failures, false).print();
+            case markdown -> new EvidenceReportText(jangada.terminal(), report, failures, true).print();
             case json -> JsonOutput.print(jangada.terminal(), json(report));
         }
         return 0;

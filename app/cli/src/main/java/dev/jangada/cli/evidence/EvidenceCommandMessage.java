@@ -63,5 +63,6 @@ public enum EvidenceCommandMessage implements Message {
     KIND_DAMAGE,
     DRILL_EMPTY_SERVERS,
     KIND_PIN,
-    KIND_UNPIN
+    KIND_UNPIN,
+    FAILURE_DETAILS
 }

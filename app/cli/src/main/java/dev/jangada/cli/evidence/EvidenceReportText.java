@@ -9,6 +9,7 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.problem.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -19,11 +20,15 @@ final class EvidenceReportText {
 
     private final Terminal terminal;
     private final MonthReport report;
+    private final Map<EvidenceEntry, List<String>> failures;
     private final boolean markdown;
 
-    EvidenceReportText(Terminal terminal, MonthReport report, boolean markdown) {
+    /** @param failures the remarks of the events that failed */
+    EvidenceReportText(
+            Terminal terminal, MonthReport report, Map<EvidenceEntry, List<String>> failures, boolean markdown) {
         this.terminal = terminal;
         this.report = report;
+        this.failures = failures;
         this.markdown = markdown;
     }
 
@@ -70,6 +75,7 @@ final class EvidenceReportText {
                         .filter(entry -> entry.kind() != Kind.DRILL)
                         .map(this::event)
                         .toList());
+        failures();
         drills();
 
         report.maxAge().ifPresent(age -> {
@@ -85,6 +91,20 @@ final class EvidenceReportText {
                                     TimeFormat.text(gap.to()),
                                     gap.length().toHours(),
                                     gap.length().toDays())));
+        });
+    }
+
+    private void failures() {
+        if (failures.values().stream().allMatch(List::isEmpty)) {
+            return;
+        }
+        heading(2, terminal.text(EvidenceCommandMessage.FAILURE_DETAILS));
+        failures.forEach((entry, remarks) -> {
+            if (!remarks.isEmpty()) {
+                terminal.line((markdown ? "- " : "") + TimeFormat.text(entry.begun()) + ", "
+                        + EvidenceFormat.kind(terminal, entry.kind()));
+                remarks.forEach(remark -> terminal.line((markdown ? "  - " : "  ") + Terminal.printable(remark)));
+            }
         });
     }
 

@@ -133,6 +133,16 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
         return new EvidenceStore(repository).findDrill(name, id);
     }
 
+    /** Reads the remarks of an audit record. If it cannot be read, this warns and returns none. */
+    public List<String> remarks(EvidenceEntry entry) {
+        try {
+            return new EvidenceStore(repository).read(entry).remarks();
+        } catch (Problem unreadable) {
+            cluster.notices().warn(unreadable);
+            return List.of();
+        }
+    }
+
     /**
      * Reads the report of a drill.
      *
