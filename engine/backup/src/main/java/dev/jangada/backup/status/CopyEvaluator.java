@@ -53,7 +53,7 @@ final class CopyEvaluator {
                 .ifPresent(state -> findings.add(StatusFinding.of(
                         FindingType.COPY_FAILED,
                         StatusEvaluator.seconds(state.attempted()),
-                        command("backup", "evidence"))));
+                        StatusEvaluator.auditReport(state.attempted(), order.next()))));
     }
 
     /** Only this machine has the reason of a failure, and only the repository knows of attempts elsewhere. */
@@ -85,7 +85,8 @@ final class CopyEvaluator {
         if (!state.isGood()) {
             Object reason = state.reason()
                     .<Object>map(text -> text)
-                    .orElseGet(() -> LocalizedMessage.of(StatusMessage.COPY_REASON, command("backup", "evidence")));
+                    .orElseGet(() -> LocalizedMessage.of(
+                            StatusMessage.COPY_REASON, StatusEvaluator.auditReport(state.attempted(), order.next())));
             findings.add(StatusFinding.of(
                     FindingType.COPY_NOT_UPDATED,
                     state.name(),

@@ -46,7 +46,7 @@ final class RecorderFindings {
                 .ifPresent(proof -> findings.add(StatusFinding.of(
                                 FindingType.CHANGES_PROOF_FAILED,
                                 seconds(proof.about().time()),
-                                next.line("jangada", "backup", "evidence"))
+                                StatusEvaluator.auditReport(proof.begun(), next))
                         .noteIf(recorder.isOff())));
         recorder.damage().stream()
                 .findFirst()

@@ -15,6 +15,8 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -293,7 +295,10 @@ final class StatusEvaluator {
                         next("show", newest.id().brief())));
         backups.restores()
                 .failedRehearsal()
-                .ifPresent(entry -> add(FindingType.REHEARSAL_FAILED, seconds(entry.begun()), next("evidence")));
+                .ifPresent(entry -> add(
+                        FindingType.REHEARSAL_FAILED,
+                        seconds(entry.begun()),
+                        auditReport(entry.begun(), order.next())));
         order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
     }
 
@@ -486,6 +491,12 @@ final class StatusEvaluator {
         if (most.isExceeded(backup.time(), present)) {
             add(step, type, seconds(backup.time()), most.of(backup.time()).toHours(), age.toHours(), command);
         }
+    }
+
+    /** The command that prints the audit records of the month with some time. */
+    static String auditReport(Instant time, StatusRequest.NextCommand next) {
+        YearMonth month = YearMonth.from(time.atZone(ZoneId.systemDefault()));
+        return next.line("jangada", "backup", "evidence", "--month", month.toString());
     }
 
     static Instant seconds(Instant time) {
