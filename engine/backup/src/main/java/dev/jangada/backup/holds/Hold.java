@@ -1,5 +1,6 @@
 package dev.jangada.backup.holds;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
@@ -133,8 +134,13 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
      * @param commands writes words as a command line for this cluster
      */
     public LocalizedMessage describe(Function<String[], String> commands) {
+        return describe(commands, Backups.LATEST);
+    }
+
+    /** The same, with the ID of the backup that shows why a part could not be read. */
+    public LocalizedMessage describe(Function<String[], String> commands, String newest) {
         String acceptCommand = releaseCommand(commands);
-        LocalizedMessage fixCause = fixCause(commands);
+        LocalizedMessage fixCause = fixCause(commands, newest);
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
@@ -158,10 +164,10 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     }
 
     /** As {@link #describe}, if the held backup is damaged, so that a restore from it is no next step. */
-    public LocalizedMessage describeDamaged(Function<String[], String> commands) {
+    public LocalizedMessage describeDamaged(Function<String[], String> commands, String newest) {
         Copy held = copy.orElseThrow();
         LocalizedMessage next = reason == HoldReason.UNREAD
-                ? fixCause(commands)
+                ? fixCause(commands, newest)
                 : LocalizedMessage.of(
                         HoldMessage.OTHER_OR_ACCEPT,
                         commands.apply(new String[] {"jangada", "backup", "list"}),
@@ -171,9 +177,9 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                 : LocalizedMessage.of(HoldMessage.WITH_DAMAGED_COPY, since, why(), held.source(), held.time(), next);
     }
 
-    private static LocalizedMessage fixCause(Function<String[], String> commands) {
+    private static LocalizedMessage fixCause(Function<String[], String> commands, String newest) {
         return LocalizedMessage.of(
-                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", "latest"}));
+                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", newest}));
     }
 
     /** The command with which the user ends the hold. */

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
@@ -342,7 +343,14 @@ final class StatusEvaluator {
                 && hold.copy().stream()
                         .anyMatch(copy -> backups.verifications().failed().stream()
                                 .anyMatch(backup -> backup.time().equals(copy.time())));
-        add(type, isDamaged ? hold.describeDamaged(order.next()::line) : hold.describe(order.next()::line));
+        // "latest" skips a partial backup, which is the one that has the cause.
+        String newest =
+                backups.listed().newest().map(backup -> backup.id().brief()).orElse(Backups.LATEST);
+        add(
+                type,
+                isDamaged
+                        ? hold.describeDamaged(order.next()::line, newest)
+                        : hold.describe(order.next()::line, newest));
     }
 
     /** Reports wrong clocks, because they hide missing backups. */
