@@ -15,7 +15,7 @@ public record CommandOptions(CommandHints hints) implements UnaryOperator<String
 
     /** A command for one cluster, in quotes or at the end after a colon. Group 1 has its name, and group 2 its arguments. */
     private static final Pattern COMMAND = Pattern.compile(
-            "(?<=\"|: )jangada ((?:recover|certificates|hosts|backup|volumes|schedule|notify) [a-z-]+|repository (?:check|repair|unlock|info)|restore(?: resume| undo| list)?|status)\\b([^\"\\n]*)");
+            "(?<=\"|: )jangada ((?:recover|certificates|hosts|backup|volumes|schedule|notify) [a-z-]+|etcd defrag|repository (?:check|repair|unlock|info)|restore(?: resume| undo| list)?|status)\\b([^\"\\n]*)");
 
     @Override
     public String apply(String text) {

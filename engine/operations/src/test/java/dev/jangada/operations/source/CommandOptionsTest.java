@@ -25,6 +25,7 @@ class CommandOptionsTest {
     @CsvSource(delimiter = '|', textBlock = """
         Run: jangada hosts restore --host n1 | Run: jangada hosts restore --fleet /f --cluster a --host n1
         Use "jangada recover run", or "jangada status". | Use "jangada recover run --fleet /f --cluster a", or "jangada status --fleet /f --cluster a".
+        Run: jangada etcd defrag | Run: jangada etcd defrag --fleet /f --cluster a
         Run: jangada restore resume 12ab | Run: jangada restore resume --fleet /f --cluster a 12ab
         """)
     void aRecommendedCommandSelectsTheCluster(String text, String expected) {
