@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +82,8 @@ final class Connection implements Closeable {
             case Fault.BreakBefore _ -> false;
             case Fault.Refuse refuse -> refuse(refuse, head);
             case Fault.Answer(String json) -> respond(head, "200 OK", "", json);
-            case Fault.Nothing _, Fault.LoseAnswer _, Fault.CutAnswer _, Fault.Delay _ -> pass(head, entry, fault);
+            case Fault.Nothing _, Fault.LoseAnswer _, Fault.CutAnswer _, Fault.Delay _, Fault.FastClock _ ->
+                pass(head, entry, fault);
         };
     }
 
@@ -166,7 +170,7 @@ final class Connection implements Closeable {
             from.copy(body, OutputStream.nullOutputStream());
             return false;
         }
-        client.out().write(head.bytes());
+        client.out().write(dated(head, current.fault).bytes());
         if (current.fault instanceof Fault.CutAnswer(int bytes)) {
             var cut = new Cut(bytes);
             try {
@@ -181,6 +185,14 @@ final class Connection implements Closeable {
         from.copy(body, client.out());
         client.out().flush();
         return head.keepsOpen() && !current.last && body.ends() != Body.Ends.WITH_CONNECTION;
+    }
+
+    private static Head dated(Head head, Fault fault) {
+        if (fault instanceof Fault.FastClock(Duration by)) {
+            OffsetDateTime time = OffsetDateTime.now(ZoneOffset.UTC).plus(by);
+            return head.with(Set.of("date"), List.of("Date: " + DateTimeFormatter.RFC_1123_DATE_TIME.format(time)));
+        }
+        return head;
     }
 
     private void write(String text) throws IOException {

@@ -44,6 +44,9 @@ public sealed interface Fault {
      */
     record CutAnswer(int bytes) implements Fault {}
 
+    /** The answer has the date of a server whose clock is ahead. */
+    record FastClock(Duration by) implements Fault {}
+
     /**
      * The request waits in the proxy.
      *

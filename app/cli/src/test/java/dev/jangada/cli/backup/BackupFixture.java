@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.PackagedProgram;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.cli.serve.RunningPages;
 import dev.jangada.kube.model.Json;
@@ -129,6 +130,11 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
         return ran.out();
     }
 
+    /** The commands that {@code status} suggests to this user. */
+    public Suggestions suggestions() {
+        return new Suggestions(environment(), List.of(words()));
+    }
+
     /** Adds a line to the section {@code cluster} of the settings. */
     void addToCluster(String line) throws IOException {
         Files.writeString(
@@ -180,6 +186,11 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
         }
     }
 
+    /** Opens a repository on a directory. */
+    Repository open() {
+        return Repository.open(new LocalBackend(Path.of(url)), PASSPHRASE.toCharArray(), RepositoryOptions.defaults());
+    }
+
     /** Changes a byte of a data blob in the directory of a repository. */
     public static void damage(Repository repository, Id blob, Path directory) throws IOException {
         var place = repository.reloadIndex().find(Blob.data(blob)).getFirst();
@@ -193,22 +204,23 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
 
     /** Changes a byte of the manifest of a backup on a directory. */
     void damageManifest(String id) throws IOException {
-        try (var backend = new LocalBackend(Path.of(url));
-                Repository repository =
-                        Repository.open(backend, PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
-            var manifest = repository
+        damageFile(id, BackupLayout.MANIFEST);
+    }
+
+    /** Changes a byte of a file in a snapshot on a directory. */
+    void damageFile(String id, String name) throws IOException {
+        try (Repository repository = open()) {
+            var file = repository
                     .tree(repository.snapshots().load(Id.parse(id)).tree())
-                    .find(BackupLayout.MANIFEST)
+                    .find(name)
                     .orElseThrow();
-            damage(repository, manifest.content().getFirst(), Path.of(url));
+            damage(repository, file.content().getFirst(), Path.of(url));
         }
     }
 
     /** How many bytes of files, as they are without compression, the index of a repository in a directory names. */
     long indexedBytes() {
-        try (var backend = new LocalBackend(Path.of(url));
-                Repository repository =
-                        Repository.open(backend, PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
+        try (Repository repository = open()) {
             MasterIndex index = repository.reloadIndex();
             var bytes = new AtomicLong();
             index.forEachPack((pack, blobs) -> blobs.stream()

@@ -3,30 +3,49 @@ package dev.jangada.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.changes.ChangeWriter;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.Evidence.Kind;
+import dev.jangada.backup.evidence.Evidence.Verdict;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CliResult;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.cli.serve.RunningPages;
-import dev.jangada.hosts.inventory.ansible.ShellWords;
+import dev.jangada.cli.volumes.data.StoredVolumes;
+import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.FakeReceiver;
 import dev.jangada.lab.Parts;
+import dev.jangada.lab.Ports;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
-import dev.jangada.problem.ExitCode;
+import dev.jangada.lab.fault.Fault;
+import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Faults;
+import dev.jangada.notify.Topic;
+import dev.jangada.notify.outbox.Outbox;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,11 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Brings about what {@code status} can find without hosts, runs the command that it suggests, and checks that this helps. */
 @Standalone
 @Timeout(600)
-@SuppressWarnings("NullAway.Init") // start() sets the field
+@SuppressWarnings("NullAway.Init") // start() sets the fields
 class SuggestedCommandsTest {
-    /** In quotes, or at the end after a colon. */
-    private static final Pattern COMMAND = Pattern.compile("\"(jangada [^\"]+)\"|: (jangada .+)$");
-
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
     @AutoClose
@@ -50,11 +66,13 @@ class SuggestedCommandsTest {
     Path folder;
 
     private BackupFixture user;
+    private Suggestions advice;
 
     @BeforeEach
     void start() throws IOException {
         user = BackupFixture.onDirectory(folder, CLUSTER);
         user.init();
+        advice = user.suggestions();
     }
 
     private void configure(String line) throws IOException {
@@ -67,93 +85,236 @@ class SuggestedCommandsTest {
         return id;
     }
 
-    private JsonNode status() {
-        return BackupFixture.json(
-                user.run("status", "--timeout", "2m", "-o", "json").out());
-    }
-
-    private Optional<String> finding(FindingType type) {
-        return status().path("findings")
-                .valueStream()
-                .filter(finding -> finding.path("code").asText().equals(type.code()))
-                .map(finding -> finding.path("sentence").asText())
-                .findFirst();
-    }
-
-    /** Runs the last command in a text as it is printed, and returns its output. */
-    private String follow(String text) {
-        MatchResult found =
-                COMMAND.matcher(text).results().reduce((_, later) -> later).orElseThrow(() -> new AssertionError(text));
-        var words = new ArrayList<>(ShellWords.of(Objects.requireNonNullElse(found.group(1), found.group(2))));
-        words.set(0, "--yes");
-        CliResult ran = CliResult.withEnvironment(
-                Map.of(
-                        "HOME",
-                        folder.toString(),
-                        "XDG_STATE_HOME",
-                        folder + "/state",
-                        "XDG_CACHE_HOME",
-                        folder + "/cache"),
-                false,
-                words.toArray(String[]::new));
-        assertThat(ran.code()).as("%s: %s", text, ran).isNotEqualTo(ExitCode.USAGE.code());
-        return ran.out() + ran.err();
-    }
-
-    private String follow(FindingType type) {
-        return follow(
-                finding(type).orElseThrow(() -> new AssertionError(type + " is not in " + status().path("findings"))));
-    }
-
-    private void isSolved(FindingType type) {
-        String output = follow(type);
-        assertThat(finding(type)).as(output).isEmpty();
-    }
-
-    private String followRow(Layer layer) {
-        return follow(status().at("/protection/" + layer.code() + "/next").asText());
-    }
-
     @Test
     void missingOldAndMisdatedBackups() throws IOException {
-        isSolved(FindingType.NO_BACKUP);
-        isSolved(FindingType.NEVER_VERIFIED);
+        advice.solve(FindingType.NO_BACKUP);
+        advice.solve(FindingType.NEVER_VERIFIED);
         String first = BackupFixture.json(user.must("backup", "list", "-o", "json"))
                 .at("/backups/0/id")
                 .asText();
         var _ = user.makeOlder(first, Duration.ofDays(5));
-        isSolved(FindingType.BACKUP_TOO_OLD);
-        isSolved(FindingType.VERIFIED_TOO_OLD);
+        advice.solve(FindingType.BACKUP_TOO_OLD);
+        advice.solve(FindingType.VERIFIED_TOO_OLD);
         var _ = user.makeOlder(backUp(), Duration.ofDays(-30));
         var _ = backUp();
-        isSolved(FindingType.BACKUPS_MISDATED);
+        advice.solve(FindingType.BACKUPS_MISDATED);
     }
 
     @Test
     void damageAndCopies() throws IOException {
         configure("copies: [{name: disk, url: \"" + folder.resolve("second") + "\"}]");
         String id = backUp();
-        assertThat(follow(FindingType.NOTHING_COPIED)).contains("repository init");
-        assertThat(followRow(Layer.SECOND_COPY)).contains("repository init");
+        assertThat(advice.follow(FindingType.NOTHING_COPIED)).contains("repository init");
+        assertThat(advice.follow(Layer.SECOND_COPY)).contains("repository init");
         user.must("repository", "init", "-r", "disk");
-        var _ = followRow(Layer.SECOND_COPY);
-        assertThat(finding(FindingType.COPY_NOT_UPDATED)).isEmpty();
+        var _ = advice.follow(Layer.SECOND_COPY);
+        assertThat(advice.finding(FindingType.COPY_NOT_UPDATED)).isEmpty();
 
         user.damageManifest(id);
-        assertThat(follow(FindingType.BACKUP_UNREADABLE)).contains("is damaged");
-        assertThat(follow(FindingType.VERIFICATION_FAILED)).contains(id.substring(0, 8));
-        isSolved(FindingType.HEAL_FROM_COPY);
+        assertThat(advice.follow(FindingType.BACKUP_UNREADABLE)).contains("is damaged");
+        assertThat(advice.follow(FindingType.VERIFICATION_FAILED)).contains(id.substring(0, 8));
+        advice.solve(FindingType.HEAL_FROM_COPY);
 
         Path snapshot = folder.resolve("repository/snapshots/" + id);
         Files.delete(snapshot);
-        assertThat(finding(FindingType.SNAPSHOTS_VANISHED).orElseThrow()).contains("jangada repository repair");
-        isSolved(FindingType.HEAL_FROM_COPY);
+        assertThat(advice.finding(FindingType.SNAPSHOTS_VANISHED).orElseThrow()).contains("jangada repository repair");
+        advice.solve(FindingType.HEAL_FROM_COPY);
 
         String second = backUp();
         Files.delete(folder.resolve("repository/snapshots/" + second));
         Files.writeString(folder.resolve("repository/snapshots/" + second), "damaged");
         Files.move(folder.resolve("cache"), folder.resolve("old cache"));
-        assertThat(follow(FindingType.SNAPSHOTS_DAMAGED)).contains(second.substring(0, 8));
+        assertThat(advice.follow(FindingType.SNAPSHOTS_DAMAGED)).contains(second.substring(0, 8));
+    }
+
+    @Test
+    void unreadParts() throws IOException {
+        var _ = backUp();
+        Path settings = folder.resolve("jangada.yaml");
+        String closed = "127.0.0.1:" + Ports.free();
+        Files.writeString(
+                settings, Files.readString(settings).replace(CLUSTER.etcd().endpoint(), "http://" + closed));
+        user.addToCluster("inventory: missing.ini");
+        var _ = user.run("backup", "create");
+        assertThat(advice.follow(FindingType.ETCD_HELD)).contains(closed);
+        assertThat(advice.follow(FindingType.HOST_FILES_HELD)).contains("missing.ini");
+
+        try (FaultProxy proxy = FaultProxy.before(CLUSTER)) {
+            proxy.inject(Faults.always(new Fault.Refuse(403, "Forbidden", Duration.ZERO))
+                    .where(request ->
+                            request.path().matches(".*/(configmaps|secrets|serviceaccounts|roles|rolebindings)")));
+            user = BackupFixture.onDirectory(folder, proxy.kubeconfig());
+            var _ = user.run("backup", "create");
+            assertThat(advice.follow(FindingType.NEWEST_INCOMPLETE)).contains("not allowed to read configmaps");
+            advice.solve(FindingType.OBJECTS_HELD);
+        }
+    }
+
+    @Test
+    void slowApiServer() throws IOException {
+        try (FaultProxy proxy = FaultProxy.before(CLUSTER)) {
+            proxy.inject(Faults.always(Fault.delay(Duration.ofSeconds(3))));
+            user = BackupFixture.onDirectory(folder, proxy.kubeconfig());
+            JsonNode hasty = BackupFixture.json(
+                    user.run("status", "--timeout", "1s", "-o", "json").out());
+
+            CliResult patient =
+                    advice.run(Suggestions.finding(hasty, FindingType.API_LATE).orElseThrow());
+
+            assertThat(patient.out()).contains("nodes").doesNotContain("It is unknown whether");
+        }
+    }
+
+    @Test
+    void wrongClockOfTheApiServer() throws IOException {
+        try (FaultProxy proxy = FaultProxy.before(CLUSTER)) {
+            proxy.inject(Faults.always(new Fault.FastClock(Duration.ofHours(3))));
+            user = BackupFixture.onDirectory(folder, proxy.kubeconfig());
+            var _ = user.run("backup", "create");
+            advice.solve(FindingType.CLOCK_HELD);
+        }
+    }
+
+    @Test
+    void damagedAuditRecord() throws IOException {
+        var _ = backUp();
+        String id = BackupFixture.json(user.must("backup", "evidence", "-o", "json"))
+                .at("/events/0/id")
+                .asText();
+        user.damageFile(id, "evidence.json");
+        var _ = user.run("repository", "check", "--read-data");
+        assertThat(advice.follow(FindingType.DAMAGE_FOUND)).contains(id.substring(0, 8));
+    }
+
+    @Test
+    void failedCopy() throws IOException {
+        var _ = backUp();
+        Path second = folder.resolve("second");
+        String passphrase = folder.resolve("passphrase").toString();
+        user.must("repository", "init", "-r", second.toString(), "--password-file", passphrase);
+        String[] copy = {"backup", "copy", "--to", second.toString(), "--to-password-file", passphrase};
+        user.must(copy);
+        Files.move(second, folder.resolve("unplugged"));
+        var _ = user.run(copy);
+        assertThat(advice.follow(FindingType.COPY_FAILED)).contains(second + " is not a repository");
+    }
+
+    @Test
+    void failuresOfAnEarlierMonth() throws IOException {
+        Duration age = Duration.ofDays(40);
+        Instant then = Instant.now().minus(age);
+        Id id = Id.parse(user.makeOlder(backUp(), age));
+        try (Repository repository = user.open()) {
+            Backup backup = Backup.of(id, repository.snapshots().load(id)).orElseThrow();
+            for (Kind kind : List.of(Kind.REHEARSAL, Kind.CHANGES)) {
+                List<String> remarks = List.of("the cause of " + kind.word());
+                var _ = new EvidenceStore(repository)
+                        .add(Evidence.of(kind, backup, then, Duration.ZERO, Verdict.FAILED, "test", Map.of(), remarks));
+            }
+            var _ = record(repository, "1", 1, then, then);
+        }
+        assertThat(advice.follow(FindingType.REHEARSAL_FAILED)).contains("the cause of rehearsal");
+        assertThat(advice.follow(FindingType.CHANGES_PROOF_FAILED)).contains("the cause of changes");
+    }
+
+    /** Stores what a recorder does that sees no change after a revision. */
+    private ChangeWriter record(Repository repository, String etcdId, long revision, Instant from, Instant until) {
+        ChangeWriter writer = ChangeWriter.open(repository, "cais", folder.resolve("spool"), 0);
+        writer.begin(etcdId, revision, from);
+        writer.confirm(until);
+        writer.flush();
+        return writer;
+    }
+
+    @Test
+    void volumes() throws IOException {
+        for (int days : List.of(40, 20)) {
+            var _ = new StoredVolumes(user)
+                    .backUp(
+                            Instant.now().minus(Duration.ofDays(days)),
+                            List.of("shop/emptied"),
+                            List.of("wiki/uploads"));
+        }
+        advice.solve(FindingType.MANUAL_VOLUMES_FAILED);
+        advice.solve(FindingType.VOLUME_HELD);
+        configure("volumes: true");
+        advice.solve(FindingType.VOLUMES_TOO_OLD);
+    }
+
+    @Test
+    void noVolumeBackup() throws IOException {
+        configure("volumes: true");
+        advice.solve(FindingType.NO_VOLUME_BACKUP);
+    }
+
+    @Test
+    void unsentNotification() throws IOException {
+        try (FakeReceiver webhook = FakeReceiver.start()) {
+            webhook.respond(404);
+            configure("notify: {webhookUrlFile: \"" + webhook.writeUrl(folder.resolve("url")) + "\"}");
+            Clock earlier = Clock.offset(Clock.systemUTC(), Duration.ofHours(-1));
+            Path outbox = folder.resolve("state/jangada/notifications/jangada-cais.json");
+            var _ = new Outbox(outbox, "cais", List.of("webhook"), Locale.ENGLISH, earlier, _ -> {})
+                    .announce(Topic.DAMAGE, "id", "text", Optional.empty());
+            assertThat(advice.follow(FindingType.NOTIFICATIONS_UNSENT)).contains("404");
+        }
+    }
+
+    @Test
+    void stoppedRunsAndRecorder() throws IOException {
+        Instant then = Instant.now().minus(Duration.ofDays(5));
+        try (Repository repository = user.open()) {
+            var _ = record(repository, "1", 1, then, then);
+        }
+        advice.solve(FindingType.RECORDER_BEHIND);
+
+        var runs = RunStatusFile.in(folder.resolve("state/jangada"), "cais");
+        Files.createDirectories(runs.path().getParent());
+        runs.write(new RunStatus("cais", "test", then, then, List.of(), Map.of(), Map.of(), Optional.empty()));
+        advice.solve(FindingType.RUNS_STOPPED);
+    }
+
+    @Test
+    void recordedChangesWithoutABackup() {
+        JsonNode etcd = BackupFixture.json(user.must("backup", "show", backUp(), "-o", "json"))
+                .at("/manifest/etcd");
+        var _ = CLUSTER.kubectl("create", "configmap", "unrecorded").orFail();
+        long first = CLUSTER.etcd().revision();
+        try (Repository repository = user.open()) {
+            Instant now = Instant.now();
+            ChangeWriter writer =
+                    record(repository, etcd.path("clusterId").asText(), first, now.minus(Duration.ofHours(1)), now);
+
+            var _ = advice.follow(FindingType.RECORDER_WITHOUT_BACKUP);
+
+            // The recorder continues.
+            LongStream.rangeClosed(first + 1, CLUSTER.etcd().revision())
+                    .forEach(revision ->
+                            writer.append(List.of(Change.deletion(revision, 0, new byte[] {'k'}, Instant.now()))));
+            writer.confirm(Instant.now());
+            writer.flush();
+        }
+        assertThat(advice.status().at("/recorder/restorable").asBoolean()).isTrue();
+        assertThat(advice.finding(FindingType.RECORDER_WITHOUT_BACKUP)).isEmpty();
+    }
+
+    @Test
+    void terminatingNamespace() {
+        String configMaps = "/api/v1/namespaces/wiki/configmaps";
+        CLUSTER.api().post("/api/v1/namespaces", TestObjects.object("Namespace", "wiki"));
+        CLUSTER.api().post(configMaps, TestObjects.object("ConfigMap", "pages"));
+        ObjectNode blocking = TestObjects.object("ConfigMap", "blocking");
+        blocking.withArray("/metadata/finalizers").add("example.com/forever");
+        CLUSTER.api().post(configMaps, blocking);
+        var _ = backUp();
+
+        CLUSTER.api().delete("/api/v1/namespaces/wiki");
+        awaitGone(configMaps + "/pages");
+        assertThat(advice.follow(FindingType.NAMESPACES_TERMINATING)).contains("- ConfigMap wiki/pages");
+
+        var _ = CLUSTER.kubectl("patch", "cm", "blocking", "-n", "wiki", "-p", "{\"metadata\":{\"finalizers\":null}}")
+                .orFail();
+        awaitGone("/api/v1/namespaces/wiki");
     }
 
     @Test
@@ -163,23 +324,27 @@ class SuggestedCommandsTest {
         var _ = backUp();
 
         deleteShop();
-        isSolved(FindingType.NAMESPACES_GONE);
+        advice.solve(FindingType.NAMESPACES_GONE);
         CLUSTER.api().delete(SECRETS);
-        assertThat(follow(FindingType.OBJECTS_GONE)).contains("- Secret default/secret-9");
+        assertThat(advice.follow(FindingType.OBJECTS_GONE)).contains("- Secret default/secret-9");
 
         deleteShop();
         var _ = backUp();
-        isSolved(FindingType.NAMESPACES_DELETED_EARLIER);
-        isSolved(FindingType.OBJECTS_DELETED_EARLIER);
+        advice.solve(FindingType.NAMESPACES_DELETED_EARLIER);
+        advice.solve(FindingType.OBJECTS_DELETED_EARLIER);
     }
 
     private static void deleteShop() {
         String path = "/api/v1/namespaces/shop";
         CLUSTER.api().delete(path);
+        awaitGone(path);
+    }
+
+    private static void awaitGone(String path) {
         Wait.until(
                 Duration.ofMinutes(2),
                 () -> !CLUSTER.api().answers(path),
-                () -> new IllegalStateException("shop still exists"));
+                () -> new IllegalStateException(path + " still exists"));
     }
 
     @Test
@@ -187,20 +352,20 @@ class SuggestedCommandsTest {
         var _ = backUp();
         try (ControlPlane other = ControlPlane.start(options -> options.withoutControllerManager())) {
             user = BackupFixture.onDirectory(folder, other);
-            isSolved(FindingType.CLUSTER_NOT_IN_BACKUPS);
+            advice.solve(FindingType.CLUSTER_NOT_IN_BACKUPS);
         }
         user = BackupFixture.onDirectory(folder, CLUSTER);
         var _ = user.run("backup", "create");
-        isSolved(FindingType.CLUSTER_CHANGED);
+        advice.solve(FindingType.CLUSTER_CHANGED);
     }
 
     @Test
     void schedule() throws IOException {
         configure("schedule: {expectRecorder: true}");
         var _ = user.run("schedule", "run");
-        isSolved(FindingType.RECORDER_MISSING);
+        advice.solve(FindingType.RECORDER_MISSING);
         user.must("schedule", "pause");
-        isSolved(FindingType.SCHEDULE_PAUSED);
+        advice.solve(FindingType.SCHEDULE_PAUSED);
     }
 
     @Test
@@ -210,9 +375,15 @@ class SuggestedCommandsTest {
         String drill = "drill: {every: 7d, local: true, etcdBinary: \"%s\", apiServerBinary: \"%s\"%s}\n";
         Files.writeString(settings, before + drill.formatted("/bin/false", Parts.path("kube-apiserver"), ""));
         var _ = backUp();
-        var _ = follow(FindingType.NO_DRILL);
-        assertThat(follow(FindingType.DRILL_NOT_RUN)).contains("/bin/false");
-        assertThat(followRow(Layer.DRILL)).contains("/bin/false");
+        var _ = advice.follow(FindingType.NO_DRILL);
+        assertThat(advice.follow(FindingType.DRILL_NOT_RUN)).contains("/bin/false");
+        assertThat(advice.follow(Layer.DRILL)).contains("/bin/false");
+        var _ = user.makeOlder(
+                BackupFixture.json(user.must("backup", "evidence", "--drill", "latest", "-o", "json"))
+                        .at("/evidence/id")
+                        .asText(),
+                Duration.ofDays(30));
+        assertThat(advice.follow(FindingType.DRILL_TOO_OLD)).contains("/bin/false");
 
         Files.writeString(
                 settings,
@@ -228,7 +399,11 @@ class SuggestedCommandsTest {
                 pages.await(page, "failed its drill");
             }
         }
-        assertThat(follow(FindingType.DRILL_FAILED)).contains("/bin/false");
-        assertThat(status().path("findings").toString()).doesNotContain("repository repair");
+        assertThat(advice.follow(FindingType.DRILL_FAILED)).contains("/bin/false");
+        assertThat(advice.status().path("findings").toString()).doesNotContain("repository repair");
+
+        var _ = backUp();
+        user.must("backup", "drill", "--check", "/bin/true");
+        assertThat(advice.follow(FindingType.OLDER_DRILL_FAILED)).contains("/bin/false");
     }
 }

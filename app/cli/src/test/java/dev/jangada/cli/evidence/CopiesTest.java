@@ -9,7 +9,9 @@ import dev.jangada.backup.changes.Span;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CliResult;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.kube.model.Json;
 import dev.jangada.repository.Repository;
@@ -63,15 +65,12 @@ class CopiesTest {
         return runAsItIs(code, words + " --config " + first.settings());
     }
 
+    private Map<String, String> environment() {
+        return Map.of("HOME", folder.toString(), "XDG_STATE_HOME", folder + "/state");
+    }
+
     private CliResult runAsItIs(int code, String words) {
-        CliResult result = CliResult.withEnvironment(
-                Map.of(
-                        "HOME",
-                        folder.toString(),
-                        "XDG_STATE_HOME",
-                        folder.resolve("state").toString()),
-                false,
-                words.split(" ", -1));
+        CliResult result = CliResult.withEnvironment(environment(), false, words.split(" ", -1));
         assertThat(result.code()).as(words + "\n" + result.out() + result.err()).isEqualTo(code);
         return result;
     }
@@ -151,8 +150,8 @@ class CopiesTest {
         assertThat(json(3, "status").findValuesAsText("code")).contains("copy-behind");
 
         Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^ +- .name: usb.*\\n", ""));
-        run(0, "backup copy");
-        assertThat(json(0, "status").findValuesAsText("code")).doesNotContain("copy-behind");
+        new Suggestions(environment(), List.of("--config", settings.toString())).solve(FindingType.COPY_BEHIND);
+        run(0, "status");
     }
 
     @Test

@@ -2,8 +2,10 @@ package dev.jangada.cli.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CheapKey;
 import dev.jangada.cli.CliResult;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.S3Gateway;
 import java.io.IOException;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands on a bucket that has lost the files of a real cluster, with its volumes and its change log. */
 @Tag("lab")
@@ -118,6 +122,49 @@ class RescueCommandTest {
         assertThat(run("backup prune --dry-run" + config).out()).contains("this frees nothing until they expire");
         assertThat(run("status --timeout 120s" + noCluster() + config).out())
                 .containsPattern("object lock +on +protected until");
+    }
+
+    private Suggestions configure(String repository) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("jangada.yaml"),
+                "cluster: {name: shop, kubeconfig: /none}\nrepository: {" + repository + "}\n");
+        return new Suggestions(
+                Map.of("HOME", folder.toString(), "JANGADA_PASSWORD", PASSPHRASE),
+                List.of("--config", file.toString()));
+    }
+
+    @Test
+    void statusSuggestsWhatRenewsTheLocks() throws IOException {
+        configure("url: '%s', protectFor: 1d".formatted(url)).solve(FindingType.LOCKS_UNCHECKED);
+        Suggestions advice = configure("url: '%s', protectFor: 30d".formatted(url));
+        advice.solve(FindingType.LOCKS_END);
+
+        // As a mirror does, which sets no locks.
+        for (Path file : files(RELEASED.resolve("snapshots"))) {
+            server.put("backups", "prod/" + RELEASED.relativize(file), Files.readAllBytes(file));
+        }
+        advice.solve(FindingType.LOCKS_MISSING);
+
+        server.createBucket("plain");
+        String plain = "s3:" + server.endpoint() + "/plain";
+        assertThat(run("repository init -r " + plain).code()).isZero();
+        advice = configure("url: '%s', protectFor: 30d".formatted(plain));
+        var _ = run("schedule run --config " + folder.resolve("jangada.yaml"));
+        assertThat(advice.follow(FindingType.LOCKS_FAILED)).contains("object lock");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OLD_VERSIONS, volumes/data/", "FILES_HIDDEN, snapshots/"})
+    void statusSuggestsTheRescue(FindingType type, String lost) throws IOException {
+        Suggestions advice = configure("url: '%s'".formatted(url));
+        delete(lost);
+        var _ = run("repository check -r " + url);
+        Path rescued = folder.resolve("rescued");
+
+        CliResult rescue = advice.run(advice.text(type).replace("DIRECTORY", rescued.toString()));
+
+        assertThat(rescue.out()).as(rescue.err()).contains("Rescued 4 backups and 5 volume backups");
+        assertThat(run("repository check -r " + rescued).code()).isZero();
     }
 
     @Test

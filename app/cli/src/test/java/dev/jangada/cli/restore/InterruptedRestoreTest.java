@@ -3,9 +3,11 @@ package dev.jangada.cli.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.PackagedProgram;
 import dev.jangada.cli.SmallCluster;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.lab.Api;
 import dev.jangada.lab.ChildJvm;
@@ -16,6 +18,7 @@ import dev.jangada.lab.fault.Fault;
 import dev.jangada.lab.fault.FaultProxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,11 +87,14 @@ class InterruptedRestoreTest {
         String id = words[0];
         assertThat(jangada("restore", "list").out().lines())
                 .anyMatch(line -> line.startsWith(id) && line.contains("unfinished"));
-        CliResult resumed = jangada("restore", "resume", id);
+        var advice =
+                new Suggestions(Map.of("XDG_STATE_HOME", state()), List.of("--kubeconfig=" + cluster.kubeconfig()));
+        CliResult resumed = advice.run(advice.text(FindingType.RESTORE_INTERRUPTED));
         assertThat(resumed.code()).as("%s\n%s", resumed.out(), resumed.err()).isZero();
         assertThat(resumed.out()).contains(OBJECTS + " created", "0 failed");
         assertThat(there(namespace)).isEqualTo(OBJECTS);
         assertThat(jangada("restore", "report", id).out()).contains("State: done");
+        assertThat(advice.finding(FindingType.RESTORE_INTERRUPTED)).isEmpty();
     }
 
     /** Begins a restore, and ends it when it has written some objects and others are under way. */
@@ -124,7 +130,7 @@ class InterruptedRestoreTest {
     }
 
     private CliResult jangada(String... arguments) {
-        var words = new java.util.ArrayList<>(java.util.List.of(arguments));
+        var words = new java.util.ArrayList<>(List.of(arguments));
         words.add("--lang=en");
         words.add("--kubeconfig=" + cluster.kubeconfig());
         return CliResult.withEnvironment(Map.of("XDG_STATE_HOME", state()), false, words.toArray(String[]::new));

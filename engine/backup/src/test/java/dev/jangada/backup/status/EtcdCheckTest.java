@@ -12,8 +12,12 @@ import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real etcd members in the states that are easy to misread. The commands that findings recommend are run. */
 @Standalone
@@ -72,6 +76,31 @@ class EtcdCheckTest {
                     .filteredOn(member -> member.status().isPresent())
                     .extracting(member -> member.problem().orElseThrow().localized())
                     .containsExactly(LocalizedMessage.of(StatusMessage.NOT_IN_TIME, 2L));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ETCD_NEAR_QUOTA, 32, 16", "ETCD_FRAGMENTED, 1024, 108"})
+    void unusedSpaceIsFreed(FindingType type, int quotaMebibytes, int writes) {
+        try (EtcdCluster etcd = EtcdCluster.start(
+                options -> options.members(1).flags("--quota-backend-bytes=" + (quotaMebibytes << 20)))) {
+            Supplier<List<StatusFinding>> findings = () -> EtcdFindings.of(check(TIMEOUT, etcd.endpoints()), List.of());
+            IntStream.range(0, writes).forEach(_ -> etcd.gateway().put("a", new byte[1 << 20]));
+            if (type == FindingType.ETCD_FRAGMENTED) {
+                etcd.gateway().compact(etcd.gateway().revision());
+            }
+            // Small steps stay below the quota, and let etcd count its free pages again.
+            Wait.until(
+                    Duration.ofMinutes(2),
+                    () -> etcd.gateway().put("a", new byte[1 << 19]) > 0
+                            && !findings.get().isEmpty(),
+                    () -> new IllegalStateException("no finding"));
+            StatusFinding found = findings.get().getFirst();
+            assertThat(found.type()).isEqualTo(type);
+
+            followAdvice(etcd, found);
+
+            assertThat(findings.get()).isEmpty();
         }
     }
 

@@ -18,6 +18,7 @@ import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.StoredDump;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeName;
@@ -38,14 +39,15 @@ import java.util.Optional;
 /**
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
+ * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on.
  */
-record StoredVolumes(BackupFixture fixture, Selection selection) {
+public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
     static final byte[] LOGO = {(byte) 0x89, 'P', 'N', 'G', 0, (byte) 0xff, '\r', '\n'};
     static final Duration READING = Duration.ofMinutes(10);
     private static final String TOOL = "jangada test";
 
-    StoredVolumes(BackupFixture fixture) {
+    public StoredVolumes(BackupFixture fixture) {
         this(fixture, Selection.ALL);
     }
 
@@ -59,7 +61,7 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
     }
 
     /** Stores a backup and a run that begins a minute later, and returns the beginning of the backup's ID. */
-    String backUp(Instant time, List<String> volumes, List<String> gaps) {
+    public String backUp(Instant time, List<String> volumes, List<String> gaps) {
         return backUp(time, objects(), volumes, gaps, List.of());
     }
 
@@ -103,7 +105,7 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
         }
     }
 
-    private static FakeSource objects() {
+    static FakeSource objects() {
         return new FakeSource("live:cais").add("""
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}""");
     }
@@ -145,7 +147,10 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
         var file = new NodeAttributes(0640, started, started, started, 999, 2000, "", "");
-        try (VolumeWriter writer = store.write(origin, Optional.empty())) {
+        Optional<VolumeBackup> lost = name.name().equals("emptied")
+                ? store.catalog(Optional.of("cais")).previous(name)
+                : Optional.empty();
+        try (VolumeWriter writer = store.write(origin, lost)) {
             if (isDump) {
                 writer.dumps(started).file("dump.sql", file, motd);
             } else {
@@ -168,10 +173,10 @@ record StoredVolumes(BackupFixture fixture, Selection selection) {
                     started,
                     started.plus(READING),
                     isDump ? 1 : 3,
-                    motd.length + (isDump ? 0 : LOGO.length),
+                    lost.isPresent() ? 0 : motd.length + (isDump ? 0 : LOGO.length),
                     Duration.ZERO,
                     database,
-                    false);
+                    name.name().equals("sqlite"));
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
             return writer.finish(VolumeRecord.withoutClaim(summary, "node1", dumps, warnings));

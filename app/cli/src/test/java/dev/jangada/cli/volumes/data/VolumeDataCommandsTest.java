@@ -5,6 +5,7 @@ import static dev.jangada.cli.backup.BackupFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.Main;
 import dev.jangada.cli.SmallCluster;
@@ -13,6 +14,7 @@ import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -20,6 +22,7 @@ import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -347,9 +350,25 @@ class VolumeDataCommandsTest {
         assertThat(status.at("/volumes/newest/dumps").asInt()).isOne();
         assertThat(fixture.run("status").out()).containsIgnoringWhitespaces("1 PVC and 1 database dump");
         assertThat(status.path("findings").findValuesAsText("code")).contains("volume-gaps");
+        assertThat(fixture.suggestions().follow(FindingType.VOLUME_GAPS)).contains("The node is down.");
 
         new StoredVolumes(fixture).backUp(NOW.minus(Duration.ofHours(1)), List.of(UPLOADS, WIKI), List.of());
         assertThat(findings()).doesNotContain("volume-gaps");
+    }
+
+    @Test
+    void statusLeadsToTheAdviceForAnUnprotectedDatabase() {
+        var why = new Remark(PauseMessage.NOT_PAUSED.code(), "The pause is too long.", "A pausa é longa demais.");
+        new StoredVolumes(fixture)
+                .backUp(
+                        NOW.minus(Duration.ofHours(1)),
+                        StoredVolumes.objects(),
+                        List.of("shop/sqlite"),
+                        List.of(),
+                        List.of(why));
+
+        assertThat(fixture.suggestions().follow(FindingType.DATABASES_UNPROTECTED))
+                .contains("shop/sqlite", "The pause is too long.");
     }
 
     private List<String> findings() {
@@ -568,7 +587,7 @@ class VolumeDataCommandsTest {
 
         // The verification of other data does not clear the finding.
         assertThat(fixture.run("backup", "verify", "--volumes").code()).isEqualTo(4);
-        assertThat(findings()).contains("volumes-damaged");
+        assertThat(fixture.suggestions().follow(FindingType.VOLUMES_DAMAGED)).contains(WIKI);
 
         Files.write(pack, intact);
         fixture.must("backup", "verify", "--volumes");
