@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
@@ -15,6 +16,8 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -293,7 +296,10 @@ final class StatusEvaluator {
                         next("show", newest.id().brief())));
         backups.restores()
                 .failedRehearsal()
-                .ifPresent(entry -> add(FindingType.REHEARSAL_FAILED, seconds(entry.begun()), next("evidence")));
+                .ifPresent(entry -> add(
+                        FindingType.REHEARSAL_FAILED,
+                        seconds(entry.begun()),
+                        auditReport(entry.begun(), order.next())));
         order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
     }
 
@@ -337,7 +343,14 @@ final class StatusEvaluator {
                 && hold.copy().stream()
                         .anyMatch(copy -> backups.verifications().failed().stream()
                                 .anyMatch(backup -> backup.time().equals(copy.time())));
-        add(type, isDamaged ? hold.describeDamaged(order.next()::line) : hold.describe(order.next()::line));
+        // "latest" skips a partial backup, which is the one that has the cause.
+        String newest =
+                backups.listed().newest().map(backup -> backup.id().brief()).orElse(Backups.LATEST);
+        add(
+                type,
+                isDamaged
+                        ? hold.describeDamaged(order.next()::line, newest)
+                        : hold.describe(order.next()::line, newest));
     }
 
     /** Reports wrong clocks, because they hide missing backups. */
@@ -486,6 +499,12 @@ final class StatusEvaluator {
         if (most.isExceeded(backup.time(), present)) {
             add(step, type, seconds(backup.time()), most.of(backup.time()).toHours(), age.toHours(), command);
         }
+    }
+
+    /** The command that prints the audit records of the month with some time. */
+    static String auditReport(Instant time, StatusRequest.NextCommand next) {
+        YearMonth month = YearMonth.from(time.atZone(ZoneId.systemDefault()));
+        return next.line("jangada", "backup", "evidence", "--month", month.toString());
     }
 
     static Instant seconds(Instant time) {
