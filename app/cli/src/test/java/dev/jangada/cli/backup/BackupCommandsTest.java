@@ -294,7 +294,7 @@ final class BackupCommandsTest {
         assertThat(ran.code()).as(ran.err()).isEqualTo(3);
         assertThat(json(ran.out()).path("complete").asBoolean()).isFalse();
         assertThat(ran.err()).contains("etcd/snapshot.db", "is partial");
-        assertThat(must("backup", "list")).contains(" no ");
+        assertThat(must("backup", "list")).contains(" partial ");
         CliResult latest = jangada("get", "ns", "--from", "backup:latest");
         assertThat(latest.code()).isEqualTo(1);
         assertThat(latest.err()).contains("has all objects").hasLineCount(1);

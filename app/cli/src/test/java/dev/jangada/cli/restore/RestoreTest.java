@@ -136,7 +136,7 @@ class RestoreTest {
                         "Different, but not changed",
                         "= ConfigMap default/settings",
                         "data.currency: \"USD\" → \"BRL\"")
-                .contains("Nothing to do.");
+                .contains("Nothing is missing", "add: --existing replace");
         assertThat(currency()).isEqualTo("USD");
 
         CliResult merge = restore(RestoreCli.with(only, "--yes", "--existing", "merge"));

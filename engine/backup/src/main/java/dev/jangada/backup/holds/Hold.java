@@ -1,6 +1,5 @@
 package dev.jangada.backup.holds;
 
-import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
@@ -134,13 +133,17 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
      * @param commands writes words as a command line for this cluster
      */
     public LocalizedMessage describe(Function<String[], String> commands) {
-        return describe(commands, Backups.LATEST);
+        // Only the status knows the partial backup that has the cause.
+        return describe(commands, fixCause(commands, "jangada", "status"));
     }
 
     /** The same, with the ID of the backup that shows why a part could not be read. */
     public LocalizedMessage describe(Function<String[], String> commands, String newest) {
+        return describe(commands, fixCause(commands, "jangada", "backup", "show", newest));
+    }
+
+    private LocalizedMessage describe(Function<String[], String> commands, LocalizedMessage fixCause) {
         String acceptCommand = releaseCommand(commands);
-        LocalizedMessage fixCause = fixCause(commands, newest);
         if (reason == HoldReason.WRONG_CLOCK) {
             return LocalizedMessage.of(HoldMessage.NOTHING_REMOVED, since, why(), acceptCommand);
         }
@@ -167,7 +170,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     public LocalizedMessage describeDamaged(Function<String[], String> commands, String newest) {
         Copy held = copy.orElseThrow();
         LocalizedMessage next = reason == HoldReason.UNREAD
-                ? fixCause(commands, newest)
+                ? fixCause(commands, "jangada", "backup", "show", newest)
                 : LocalizedMessage.of(
                         HoldMessage.OTHER_OR_ACCEPT,
                         commands.apply(new String[] {"jangada", "backup", "list"}),
@@ -177,9 +180,8 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                 : LocalizedMessage.of(HoldMessage.WITH_DAMAGED_COPY, since, why(), held.source(), held.time(), next);
     }
 
-    private static LocalizedMessage fixCause(Function<String[], String> commands, String newest) {
-        return LocalizedMessage.of(
-                HoldMessage.FIX_CAUSE, commands.apply(new String[] {"jangada", "backup", "show", newest}));
+    private static LocalizedMessage fixCause(Function<String[], String> commands, String... details) {
+        return LocalizedMessage.of(HoldMessage.FIX_CAUSE, commands.apply(details));
     }
 
     /** The command with which the user ends the hold. */
