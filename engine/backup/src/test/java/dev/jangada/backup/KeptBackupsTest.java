@@ -204,7 +204,7 @@ final class KeptBackupsTest extends OnShore {
                 .isEqualTo(backup);
         assertThatThrownBy(() -> backups.find("0123456789", Optional.empty()))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("Backup 0123456789 not found");
+                .hasMessageContaining("has the ID or tag 0123456789");
         assertThatThrownBy(() -> backups.find("latest", Optional.of("outro")))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("no backups of outro");
