@@ -202,10 +202,7 @@ final class VolumeRestoreFaultsTest {
     void theWebUiShowsTheProgressOfTheDataAndResumesAFailedWrite() {
         backUp("local-path");
         lab.deleteNamespace(SHOP);
-        String backup = BackupFixture.json(trial.succeeds("backup", "list", "--output=json"))
-                .at("/backups/0/id")
-                .asText()
-                .substring(0, 8);
+        String backup = backupId();
         try (RunningPages pages = trial.backups().serve("--allow-changes")) {
             String restore = pages.submit("/restore", "/restore", "namespace=shop&from=backup:" + backup);
             pages.await(restore, "with its volume data");
@@ -232,7 +229,7 @@ final class VolumeRestoreFaultsTest {
         try (RunningPages pages = trial.backups().serve("--allow-changes")) {
             String volume = "/volumes?name=shop%2Fa-files-0";
             pages.await(volume, "Plan the restore");
-            String restore = pages.submit(volume, volume, "from=backup:latest");
+            String restore = pages.submit(volume, volume, "from=backup:" + backupId());
             String confirm = restore + "/confirm";
             pages.await(confirm, "type the name of the PVC: a-files-0");
             assertThatThrownBy(() -> pages.submit(confirm, confirm, "confirm=yes"))
@@ -242,6 +239,13 @@ final class VolumeRestoreFaultsTest {
             await(pages, restore, "Wrote and verified the data of 1 volume");
         }
         assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    private String backupId() {
+        return BackupFixture.json(trial.succeeds("backup", "list", "--output=json"))
+                .at("/backups/0/id")
+                .asText()
+                .substring(0, 8);
     }
 
     private static void await(RunningPages pages, String path, String pattern) {

@@ -120,7 +120,7 @@ class MonitoringTest {
                 var rules = new ArrayList<JsonNode>();
                 ask(client, port, "rules").at("/data/groups/0/rules").forEach(rules::add);
                 assertThat(rules)
-                        .hasSize(23)
+                        .hasSize(24)
                         .allMatch(rule -> rule.path("health").asText().equals("ok"));
             } finally {
                 prometheus.destroy();
