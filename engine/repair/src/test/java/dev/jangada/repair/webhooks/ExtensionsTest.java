@@ -199,8 +199,13 @@ class ExtensionsTest {
         Files.copy(cluster.kubeconfig(), folder.resolve("admin.conf"));
         Files.writeString(
                 Files.createDirectory(folder.resolve("manifests")).resolve("kube-apiserver.yaml"),
-                "--advertise-address=127.0.0.1 --secure-port="
-                        + URI.create(cluster.apiServer().url()).getPort());
+                """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: kube-apiserver}
+                spec:
+                  containers: [{name: kube-apiserver, command: [kube-apiserver, --advertise-address=127.0.0.1, --secure-port=%d]}]
+                """.formatted(URI.create(cluster.apiServer().url()).getPort()));
         Files.createDirectories(folder.resolve("recovery/id"));
         var node = new FakeHost(
                 "node1",
