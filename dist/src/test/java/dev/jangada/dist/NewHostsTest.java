@@ -104,7 +104,7 @@ class NewHostsTest {
             String installation = must(station, printed(refusal, "jangada setup"));
             assertThat(must(station, "jangada backup export --installation /tmp/exported"))
                     .contains("sh /tmp/exported/");
-            assertThat(station.must("cat /tmp/exported/*")).contains("serviceSubnet", first.address());
+            assertThat(station.must("grep -rh . /tmp/exported")).contains("serviceSubnet", first.address());
             assertThat(must(station, printed(installation, "sh /") + " " + NewMachines.PREFLIGHT))
                     .contains("jangada recover run --from backup:");
             String report = must(station, recover);
