@@ -26,7 +26,7 @@ final class OwnDeletions {
             if (change.deleted()) {
                 ends.remove(namespace);
             } else if (change.version() == 1) {
-                ends.put(namespace, change.time().plus(DeletionNotices.VALIDITY));
+                ends.put(namespace, change.time().plus(DeletionNotices.LEASE_VALIDITY));
             }
         }
     }

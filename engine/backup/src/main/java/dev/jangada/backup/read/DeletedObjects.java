@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 /** Finds the namespaces that have lost something between two backups. Only directories and the missing objects are read. */
 public final class DeletedObjects {
     /** Fewer missing objects are everyday work. */
-    public static final int MANY = 10;
+    public static final int MIN_SIGNIFICANT = 10;
 
     private static final GroupKind NAMESPACE = new GroupKind("", "Namespace");
     private static final GroupKind PVC = new GroupKind("", "PersistentVolumeClaim");
@@ -50,7 +50,7 @@ public final class DeletedObjects {
     public enum Loss {
         /** It is gone, or being deleted. */
         NAMESPACE,
-        /** A PVC or {@link #MANY} other objects; or any, if it was deleted and created again. */
+        /** A PVC or {@link #MIN_SIGNIFICANT} other objects; or any, if it was deleted and created again. */
         OBJECTS
     }
 
@@ -87,11 +87,11 @@ public final class DeletedObjects {
                         after,
                         kind,
                         selection,
-                        gone -> counts.merge(gone.namespace(), isPvc ? MANY : 1, Integer::sum));
+                        gone -> counts.merge(gone.namespace(), isPvc ? MIN_SIGNIFICANT : 1, Integer::sum));
             }
         }
         counts.forEach((namespace, count) -> {
-            if (count >= MANY || !namespaces.isEmpty() || isRecreated(before, after, namespace)) {
+            if (count >= MIN_SIGNIFICANT || !namespaces.isEmpty() || isRecreated(before, after, namespace)) {
                 losses.putIfAbsent(namespace, Loss.OBJECTS);
             }
         });

@@ -72,6 +72,7 @@ public record MissingObjects(
 
     /** Whether those objects are more than everyday work explains. */
     public boolean isSignificant() {
-        return objects() >= DeletedObjects.MANY || KINDS_WITH_DATA.stream().anyMatch(byKind::containsKey);
+        return objects() >= DeletedObjects.MIN_SIGNIFICANT
+                || KINDS_WITH_DATA.stream().anyMatch(byKind::containsKey);
     }
 }

@@ -24,7 +24,7 @@ public final class DeletionNotices {
     public static final String CLUSTER_NAME = "jangada-restore-cluster";
 
     /** How long a Lease counts. A killed restore leaves it behind. */
-    public static final Duration VALIDITY = Duration.ofMinutes(5);
+    public static final Duration LEASE_VALIDITY = Duration.ofMinutes(5);
 
     private static final System.Logger LOGGER = System.getLogger(DeletionNotices.class.getName());
 
@@ -39,7 +39,7 @@ public final class DeletionNotices {
     void announce(String namespace) {
         created.compute(namespace, (_, last) -> {
             Instant now = Instant.now();
-            if (last != null && now.isBefore(last.plus(VALIDITY.dividedBy(2)))) {
+            if (last != null && now.isBefore(last.plus(LEASE_VALIDITY.dividedBy(2)))) {
                 return last;
             }
             // The recorder does not read the updates of Leases.
