@@ -7,7 +7,9 @@ import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.hosts.inventory.ansible.ShellWords;
+import dev.jangada.lab.Wait;
 import dev.jangada.problem.ExitCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,11 @@ public record Suggestions(Map<String, String> environment, List<String> options)
     private static final Pattern COMMAND = Pattern.compile("\"(jangada [^\"]+)\"|: (jangada .+)$");
 
     public JsonNode status() {
-        String[] words = Stream.concat(Stream.of("status", "--timeout", "2m", "-o", "json"), options.stream())
+        return status("2m");
+    }
+
+    private JsonNode status(String timeout) {
+        String[] words = Stream.concat(Stream.of("status", "--timeout", timeout, "-o", "json"), options.stream())
                 .toArray(String[]::new);
         CliResult status = CliResult.withEnvironment(environment, false, words);
         assertThat(status.out()).as(status.err()).contains("\"findings\"");
@@ -51,6 +57,21 @@ public record Suggestions(Map<String, String> environment, List<String> options)
     /** The text of a finding that the status must have. */
     public String text(FindingType type) {
         return finding(type).orElseThrow(() -> new AssertionError(type + " is not in " + status().path("findings")));
+    }
+
+    /** Waits for a finding, because components take some seconds to fail. */
+    public void await(FindingType type) {
+        Wait.until(
+                Duration.ofMinutes(3),
+                () -> finding(type).isPresent(),
+                () -> new IllegalStateException(type + " is not in " + status().path("findings")));
+    }
+
+    /** Runs the last command of a finding that {@code status} has with a short time limit. */
+    public CliResult followHasty(FindingType type) {
+        JsonNode hasty = status("2s");
+        return run(finding(hasty, type)
+                .orElseThrow(() -> new AssertionError(type + " is not in " + hasty.path("findings"))));
     }
 
     /** Runs the last command in a text, and confirms its questions. */

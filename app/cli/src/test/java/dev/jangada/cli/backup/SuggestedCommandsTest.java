@@ -14,7 +14,6 @@ import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.status.FindingType;
-import dev.jangada.cli.CliResult;
 import dev.jangada.cli.Suggestions;
 import dev.jangada.cli.TestObjects;
 import dev.jangada.cli.serve.RunningPages;
@@ -155,14 +154,31 @@ class SuggestedCommandsTest {
         try (FaultProxy proxy = FaultProxy.before(CLUSTER)) {
             proxy.inject(Faults.always(Fault.delay(Duration.ofSeconds(3))));
             user = BackupFixture.onDirectory(folder, proxy.kubeconfig());
-            JsonNode hasty = BackupFixture.json(
-                    user.run("status", "--timeout", "1s", "-o", "json").out());
-
-            CliResult patient =
-                    advice.run(Suggestions.finding(hasty, FindingType.API_LATE).orElseThrow());
-
-            assertThat(patient.out()).contains("nodes").doesNotContain("It is unknown whether");
+            assertThat(advice.followHasty(FindingType.API_LATE).out())
+                    .contains("nodes")
+                    .doesNotContain("It is unknown whether");
         }
+    }
+
+    @Test
+    void slowObjectsAndRepository() throws IOException {
+        var _ = backUp();
+        try (FaultProxy proxy = FaultProxy.before(CLUSTER)) {
+            proxy.inject(Faults.always(Fault.delay(Duration.ofSeconds(14)))
+                    .where(request -> request.path().endsWith("/configmaps")));
+            user = BackupFixture.onDirectory(folder, proxy.kubeconfig());
+            assertThat(advice.followHasty(FindingType.OBJECTS_UNKNOWN).out())
+                    .contains("nodes")
+                    .doesNotContain("To wait longer");
+        }
+
+        user = BackupFixture.onDirectory(folder, CLUSTER);
+        Path settings = folder.resolve("jangada.yaml");
+        String slow = "passwordCommand: [sh, -c, 'sleep 3; cat %s']".formatted(folder.resolve("passphrase"));
+        Files.writeString(settings, Files.readString(settings).replace("passwordFile: passphrase", slow));
+        assertThat(advice.followHasty(FindingType.REPOSITORY_UNKNOWN).out())
+                .contains("nodes")
+                .doesNotContain("To wait longer");
     }
 
     @Test

@@ -160,7 +160,8 @@ class NotificationsTest {
 
         try (var _ =
                 new RunningPages(environment(), "--config", fixture.settings().toString(), "--timeout", "2m")) {
-            assertThat(webhook.await(2).get(1).json().get("text").asText()).contains(damaged.substring(0, 8));
+            assertThat(webhook.await(2).get(1).json().get("text").asText())
+                    .contains(damaged.substring(0, 8), "--config " + fixture.settings());
             Wait.until(
                     Duration.ofMinutes(2),
                     this::isOutboxEmpty,

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.PackagedProgram;
+import dev.jangada.cli.Suggestions;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.EtcdGateway;
@@ -214,6 +216,14 @@ class RecorderOnHostsTest {
         assertThat(stateAfter("sh /opt/deb/postinst configure")).isEqualTo("active enabled");
         awaitStored(put("node1", "installed-again"));
 
+        assertThat(stateAfter(JANGADA + "schedule remove")).isEqualTo("inactive");
+        String advice = Suggestions.finding(
+                        BackupFixture.json(workstation.shell(JANGADA + "status --timeout 2m -o json || :")),
+                        FindingType.RECORDER_STOPPED)
+                .orElseThrow();
+        assertThat(stateAfter(HOME + "/bin/" + advice.substring(advice.indexOf("jangada schedule"))))
+                .isEqualTo("active enabled");
+        awaitStored(put("node1", "switched-on-again"));
         assertThat(stateAfter(JANGADA + "schedule remove")).isEqualTo("inactive");
         assertThat(workstation.shell("find /etc/systemd -name '*jangada*'")).isEmpty();
     }

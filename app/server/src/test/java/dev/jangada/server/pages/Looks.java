@@ -29,9 +29,8 @@ final class Looks {
             if (!address.contains("/hosts/recovery")) {
                 tab.awaitFinished();
             }
-            // The picture in LEIAME.md is of a desk too.
-            if (!isEnglish && Boolean.getBoolean("jangada.pictures")) {
-                at(tab, name + "-" + language, DESK, false);
+            if (Boolean.getBoolean("jangada.pictures")) {
+                at(tab, name + "-" + language, isEnglish ? PHONE : DESK, false);
             }
             at(tab, name + "-" + language, isEnglish ? DESK : PHONE, !isEnglish);
         }

@@ -62,10 +62,16 @@ public record HostJournals<P extends ProcedurePlan>(
      */
     public static <P extends ProcedurePlan> Optional<HostJournals<P>> newest(
             HostConnections hosts, ProcedurePlan.Reader<P> reader) {
+        return newest(hosts, reader, READ_TIMEOUT);
+    }
+
+    /** The same with another time limit for each host. */
+    public static <P extends ProcedurePlan> Optional<HostJournals<P>> newest(
+            HostConnections hosts, ProcedurePlan.Reader<P> reader, Duration limit) {
         var answers = new ConcurrentHashMap<String, HostAnswer>();
         var silent = new ConcurrentLinkedQueue<Problem>();
         List<ConnectedHost> reachable = List.copyOf(hosts.reachable().values());
-        Command script = HostScript.of(HostJournals.class, "journal.sh").within(READ_TIMEOUT);
+        Command script = HostScript.of(HostJournals.class, "journal.sh").within(limit);
         Workers.forEach(reachable, Math.clamp(reachable.size(), 1, MAX_PARALLEL_HOSTS), host -> {
             try {
                 HostAnswer.of(host.asRoot().output(script)).ifPresent(answer -> answers.put(host.name(), answer));

@@ -27,6 +27,9 @@ public final class ProcedureFinder {
     /** How long a host that did not answer is left out, because it would hold up the others each time. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
 
+    /** The status ends the check at its own time limit, which the user can raise. */
+    private static final Duration STATUS_READ_TIMEOUT = Duration.ofHours(1);
+
     private final HostFinder finder;
     private final ProcedureStore<ProcedurePlan> own;
 
@@ -132,8 +135,10 @@ public final class ProcedureFinder {
         try {
             var hosts = HostConnections.connect(
                     List.copyOf(connected.keySet()), List.of(), host -> Objects.requireNonNull(connected.get(host)));
-            newest =
-                    newer(mine, HostJournals.newest(hosts, Procedures::readPlan).map(ProcedureProgress::of));
+            newest = newer(
+                    mine,
+                    HostJournals.newest(hosts, Procedures::readPlan, STATUS_READ_TIMEOUT)
+                            .map(ProcedureProgress::of));
         } catch (Problem unknown) {
             if (mine.isEmpty() || !mine.get().phase().isUnfinished()) {
                 throw unknown;

@@ -47,6 +47,7 @@ record Episode(String name, Consumer<Simulation> story) {
         all.add(new Episode("COPIES", Episode::copies));
         all.add(new Episode("COPY_IS_FIRST", Episode::copyIsFirst));
         all.add(new Episode("PINS", Episode::pins));
+        all.add(new Episode("DELETED_NAMESPACE", Episode::deletedNamespace));
         all.add(new Episode("MIGRATION", Episode::migration));
         all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
         return all;
@@ -235,6 +236,24 @@ record Episode(String name, Consumer<Simulation> story) {
                 .as("guarantee 2: a pinned backup stays")
                 .containsKey(tagged);
         life.expectSuccess("backup unpin", Effect.ADDS, cluster -> Commands.pin(cluster, tagged, false));
+    }
+
+    /** The last backup that has a deleted namespace outlasts the rules. {@link #churn} shows that it goes in the end. */
+    private static void deletedNamespace(Simulation life) {
+        int period = life.choices.periodDays;
+        life.choices.periodDays = 2;
+        life.hasKills = false;
+        String namespace = "wiki-" + life.random.nextInt(1_000_000);
+        life.cluster.createNamespace(namespace, 2);
+        life.night();
+        Id last = life.model.first.backups.lastEntry().getKey();
+        life.cluster.deleteNamespace(namespace);
+        life.hasKills = true;
+        life.nights(4);
+        assertThat(life.model.first.backups)
+                .as("guarantee 2: the last backup of a deleted namespace stays")
+                .containsKey(last);
+        life.choices.periodDays = period;
     }
 
     /** What the user switches off raises no alarm, and its last copy stays. */

@@ -52,6 +52,8 @@ class WrongAnswersTest extends SimulatedLives {
     /** What is special about the repositories or the machine, and the commands for which that matters. */
     enum Setting {
         USUAL("schedule run|backup .*|repository (repair|migrate)|fold"),
+        /** With a pin on the backup that the rules would remove. */
+        PINNED("backup forget"),
         /** As in a Pod, with a snapshot that has vanished and must still be there to put back. */
         WITHOUT_STATE_AFTER_A_LOSS("backup .*|repository repair|fold"),
         /** As an earlier release has left them. */
@@ -187,6 +189,10 @@ class WrongAnswersTest extends SimulatedLives {
             life.nights(2);
             ledgers.forEach(ledger -> earlier.put(ledger.disk.path, ledger.disk.copy()));
             life.night();
+            if (setting == Setting.PINNED) {
+                Id oldest = life.model.first.backups.firstEntry().getKey();
+                life.expectSuccess("backup pin", Model.Effect.ADDS, cluster -> Commands.pin(cluster, oldest, true));
+            }
             life.time.pass(Duration.ofDays(setting == Setting.LOCKED_BUCKET ? Simulation.LONG_PERIOD_DAYS : 1));
             life.cluster.work();
             life.record();

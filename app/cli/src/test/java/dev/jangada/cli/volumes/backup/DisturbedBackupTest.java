@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.status.FindingType;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.kube.model.Json;
@@ -220,9 +221,15 @@ final class DisturbedBackupTest {
         assertThat(backups.run("status", "--timeout=120s", "-ojson").out())
                 .contains("findings")
                 .doesNotContain("post-hook-pending");
+
+        try (ChildJvm run = backups.start(BACKUP)) {
+            run.await(() -> hooks("app").size() == 5, PATIENCE);
+            run.kill();
+        }
         settings("excludeClaims: [shop/app]");
+        backups.suggestions().solve(FindingType.POST_HOOK_PENDING);
         backup(0);
-        assertThat(hooks("app")).hasSize(4);
+        assertThat(hooks("app")).hasSize(6).endsWith("pre", "post");
     }
 
     @Test
