@@ -49,9 +49,8 @@ class SuggestedOnHostsTest {
             systemctl stop etcd
             mv /var/lib/etcd/member /root/member
             . /etc/etcd.env
-            sed -i.old "s#^ETCD_INITIAL_CLUSTER=.*#ETCD_INITIAL_CLUSTER=$ETCD_NAME=$ETCD_INITIAL_ADVERTISE_PEER_URLS#" /etc/etcd.env
-            systemctl start etcd || journalctl -n 20 -u etcd >&2
-            systemctl is-active etcd
+            sed -i -e s/=existing/=new/ -e "s#^ETCD_INITIAL_CLUSTER=.*#ETCD_INITIAL_CLUSTER=$ETCD_NAME=$ETCD_INITIAL_ADVERTISE_PEER_URLS#" /etc/etcd.env
+            systemctl start etcd
             """;
 
     @TempDir
