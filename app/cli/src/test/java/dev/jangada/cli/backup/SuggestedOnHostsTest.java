@@ -80,11 +80,6 @@ class SuggestedOnHostsTest {
         user.must("backup", "create", "--no-api");
     }
 
-    private void setEtcd(SystemdHost host, String variable, long value) {
-        var _ = host.shell(
-                "sed -i 's/^\\(%s=\\).*/\\1%d/' /etc/etcd.env; systemctl restart etcd".formatted(variable, value));
-    }
-
     private String follow(FindingType type) {
         advice.await(type);
         return advice.follow(type);
@@ -145,17 +140,22 @@ class SuggestedOnHostsTest {
 
     /** etcd 3.5 does not report its quota, and a negative one in its settings is not a size. */
     @ParameterizedTest
-    @CsvSource({"ETCD_FRAGMENTED, 2048, 110", "ETCD_NEAR_QUOTA, 64, 53", "ETCD_NEAR_USUAL_QUOTA, -1, 1650"})
-    void unusedSpaceIsFreed(FindingType type, long quotaMebibytes, int writes) throws IOException {
-        start(options -> options.masters(1).etcd(EtcdVersion.V3_5).disk(1024 + 3 * writes));
-        setEtcd(cluster.host("node1"), "ETCD_QUOTA_BACKEND_BYTES", quotaMebibytes << 20);
+    @CsvSource({"ETCD_FRAGMENTED, 110", "ETCD_NEAR_QUOTA, 40", "ETCD_NEAR_USUAL_QUOTA, 1650"})
+    void unusedSpaceIsFreed(FindingType type, int mebibytes) throws IOException {
+        start(options -> options.masters(1).etcd(EtcdVersion.V3_5).disk(1024 + 3 * mebibytes));
         backUpEtcdOnly();
         EtcdGateway etcd = cluster.etcd("node1");
-        IntStream.range(0, writes).forEach(_ -> etcd.put("/history", new byte[1 << 20]));
-        if (type == FindingType.ETCD_FRAGMENTED) {
-            etcd.compact(etcd.delete("/history"));
-            // etcd counts its free pages at later commits.
-            IntStream.range(0, 50).forEach(_ -> etcd.put("/small", new byte[1 << 10]));
+        IntStream.range(0, mebibytes).forEach(_ -> etcd.put("/history", new byte[1 << 20]));
+        // An API server does this every five minutes. etcd counts its free pages at later commits.
+        etcd.compact(etcd.delete("/history"));
+        IntStream.range(0, 50).forEach(_ -> etcd.put("/small", new byte[1 << 10]));
+        if (type != FindingType.ETCD_FRAGMENTED) {
+            long quota = type == FindingType.ETCD_NEAR_QUOTA
+                    ? etcd.status().path("dbSize").asLong() * 10 / 9
+                    : -1;
+            var _ = cluster.host("node1")
+                    .shell("sed -i 's/^\\(ETCD_QUOTA_BACKEND_BYTES=\\).*/\\1%d/' /etc/etcd.env; systemctl restart etcd"
+                            .formatted(quota));
         }
 
         solve(type);
@@ -184,7 +184,7 @@ class SuggestedOnHostsTest {
                 Files.readString(cluster.inventory())
                         .replace("    kube_node:\n      hosts:\n", "    kube_node:\n      hosts:\n" + workers));
         CliResult one = advice.run(advice.text(FindingType.HOSTS_LEFT_OUT).replace("NAME", "node4"));
-        assertThat(one.out()).containsPattern("node4 +up");
+        assertThat(one.out()).containsPattern("host +node4\nstatus +up");
     }
 
     private void waitLonger(FindingType type) {
@@ -225,10 +225,17 @@ class SuggestedOnHostsTest {
         var _ = host.shell("cp /root/kube-apiserver.yaml " + server);
         cluster.awaitNodes();
 
-        for (FindingType type : List.of(FindingType.CERTIFICATE_ENDS, FindingType.CERTIFICATE_ENDED)) {
-            Instant end = Instant.now().plus(Duration.ofDays(type == FindingType.CERTIFICATE_ENDS ? 10 : -1));
-            AgedCertificates.leaves(cluster, end).apply(host, ".*/apiserver\\.crt");
-            solve(type);
-        }
+        AgedCertificates.leaves(cluster, Instant.now().plus(Duration.ofDays(10)))
+                .apply(host, ".*/apiserver\\.crt");
+        solve(FindingType.CERTIFICATE_ENDS);
+
+        // A client that verifies the certificate finds the API server down instead.
+        Files.writeString(
+                cluster.kubeconfig(),
+                Files.readString(cluster.kubeconfig())
+                        .replaceFirst("certificate-authority-data: .*", "insecure-skip-tls-verify: true"));
+        AgedCertificates.leaves(cluster, Instant.now().minus(Duration.ofDays(1)))
+                .apply(host, ".*/apiserver\\.crt");
+        solve(FindingType.CERTIFICATE_ENDED);
     }
 }

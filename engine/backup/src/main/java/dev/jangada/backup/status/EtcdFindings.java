@@ -34,9 +34,11 @@ final class EtcdFindings {
 
     private final EtcdStatus etcd;
     private final List<HostStatus> hosts;
+    private final boolean hasHosts;
     private final List<StatusFinding> findings = new ArrayList<>();
 
-    private EtcdFindings(EtcdStatus etcd, List<HostStatus> hosts) {
+    private EtcdFindings(EtcdStatus etcd, List<HostStatus> hosts, boolean hasHosts) {
+        this.hasHosts = hasHosts;
         this.etcd = etcd;
         this.hosts = hosts;
     }
@@ -47,7 +49,11 @@ final class EtcdFindings {
      * @param hosts the hosts that were checked, whose settings have the quota that etcd before 3.6 does not report
      */
     static List<StatusFinding> of(EtcdStatus etcd, List<HostStatus> hosts) {
-        var findings = new EtcdFindings(etcd, hosts);
+        return of(etcd, hosts, !hosts.isEmpty());
+    }
+
+    private static List<StatusFinding> of(EtcdStatus etcd, List<HostStatus> hosts, boolean hasHosts) {
+        var findings = new EtcdFindings(etcd, hosts, hasHosts);
         findings.outsiders();
         findings.majority();
         if (etcd.isSplit()) {
@@ -73,7 +79,8 @@ final class EtcdFindings {
 
     /** The findings about the separate etcd for events, which holds nothing of value but which the API server needs. */
     static List<StatusFinding> ofEvents(EtcdStatus etcd) {
-        return of(etcd, List.of()).stream()
+        // It is only found through hosts. A plain etcdctl would reach the main etcd instead.
+        return of(etcd, List.of(), /* hasHosts= */ true).stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .map(finding -> finding.code().equals(FindingType.ETCD_DOWN.code())
                         ? StatusFinding.of(FindingType.EVENTS_ETCD_DOWN)
@@ -188,7 +195,7 @@ final class EtcdFindings {
 
     /** Jangada repairs etcd through its hosts. Without them, the user needs etcdctl. */
     private String command(String withHosts, String withoutHosts) {
-        return hosts.isEmpty() ? withoutHosts : withHosts;
+        return hasHosts ? withHosts : withoutHosts;
     }
 
     /** The commands that free space, up to a revision that every member has. */
