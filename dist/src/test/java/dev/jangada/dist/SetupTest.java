@@ -54,8 +54,8 @@ final class SetupTest {
             Instant start = Instant.now();
 
             var terminal = new HostTerminal(node1, "jangada setup");
-            String server = node1.must("grep -o 'https://[0-9.]*' /root/.kube/config")
-                    .strip();
+            String server =
+                    node1.must("grep -o 'https://[0-9.]*' /root/.kube/config").strip();
             terminal.answer("Name, or Enter for " + server.replace("https://", "") + ":", "production");
             terminal.answer("Repository:", "/srv/backups");
             terminal.answer("Copy, or Enter to skip:", "/srv/copy");

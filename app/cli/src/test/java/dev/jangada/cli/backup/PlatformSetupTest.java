@@ -79,7 +79,12 @@ final class PlatformSetupTest {
             BackupFixture fixture = BackupFixture.onDirectory(folder, cluster.kubeconfig());
             fixture.init();
 
-            assertThat(setUp(fixture)).contains("etcd, host files, continuous backup: not available on AKS");
+            assertThat(setUp(fixture))
+                    .containsIgnoringWhitespaces(
+                            "etcd off not available on AKS",
+                            "host files off not available on AKS",
+                            "continuous backup off not available on AKS",
+                            "The setup of cais is complete.");
 
             assertThat(fixture.must("backup", "evidence", "--drill", "latest")).contains("It tested only the objects");
             try (RunningPages pages = fixture.serve()) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,8 @@ class KilledWriterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String STOPPED = "stopped after ";
     private static final String END = "the end";
+    private static final Set<String> UNDER_LOCK =
+            Set.of("save LOCK", "save PACK", "save INDEX", "save SNAPSHOT", "save RECORD");
 
     @Test
     void noStoredChangeIsLost(@TempDir Path folder) {
@@ -49,6 +52,7 @@ class KilledWriterTest {
                         "save PACK",
                         "save INDEX",
                         "save SNAPSHOT",
+                        "save RECORD",
                         "remove LOCK",
                         "remove RECENT");
     }
@@ -60,7 +64,7 @@ class KilledWriterTest {
                 .start(root.toString(), Integer.toString(write))) {
             String step =
                     child.awaitLine(line -> line.startsWith(STOPPED), PATIENCE).substring(STOPPED.length());
-            if (List.of("save LOCK", "save PACK", "save INDEX", "save SNAPSHOT").contains(step)) {
+            if (UNDER_LOCK.contains(step)) {
                 assertThatThrownBy(() -> prune(root), "a prune after %s", step)
                         .isInstanceOf(IllegalStateException.class);
             } else {
