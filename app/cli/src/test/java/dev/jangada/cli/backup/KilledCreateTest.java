@@ -83,7 +83,8 @@ final class KilledCreateTest {
         for (int i = 0; i < times; i++) {
             delete(place);
             copy(sound, place);
-            // This machine remembers the record of snapshots, and would report the backup of the last round as vanished.
+            // This machine remembers the record of snapshots, and would report the backup of the last round as
+            // vanished.
             delete(folder.resolve("state"));
             long files = files(place);
             long indexes = files(place.resolve("index"));
