@@ -13,12 +13,11 @@ public final class DeletionHolds {
     /** Each hold is a tag of every backup, and a cluster for tests can delete hundreds of namespaces a day. */
     private static final int MAX_HOLDS = 50;
 
+    private static final int MAX_COMPARISONS = 5;
+
     /** Compares an earlier backup with the new one, as {@link DeletedObjects#between} does. */
     @FunctionalInterface
     public interface Comparison {
-        /** Finds nothing. */
-        Comparison NONE = (_, _) -> Optional.empty();
-
         /** The losses by namespace; empty if they are unknown. */
         Optional<SortedMap<String, DeletedObjects.Loss>> since(Backup earlier, List<String> namespaces);
     }
@@ -38,7 +37,14 @@ public final class DeletionHolds {
         earlier.held().forEach(this::endIfBack);
         // The loss of most objects has a hold with an alarm.
         if (holds.find(Hold.OBJECTS).filter(Hold::needsAttention).isEmpty()) {
-            earlier.ofThisCluster().findFirst().ifPresent(last -> open(last, routine));
+            // A damaged backup must not hide a deletion, so an older one takes its place.
+            for (Backup before : earlier.ofThisCluster().limit(MAX_COMPARISONS).toList()) {
+                var losses = comparison.since(before, List.of());
+                if (losses.isPresent()) {
+                    losses.get().forEach((namespace, loss) -> open(namespace, loss, before, routine));
+                    break;
+                }
+            }
         }
         List<Hold> open = holds.all().stream()
                 .filter(hold -> hold.namespace().isPresent())
@@ -62,26 +68,17 @@ public final class DeletionHolds {
         }
     }
 
-    private void open(Backup last, List<Glob> routine) {
-        comparison
-                .since(last, List.of())
-                .ifPresent(losses -> losses.forEach((namespace, loss) -> {
-                    String subject = Hold.ofNamespace(namespace);
-                    // A namespace that is terminating loses its objects over several backups.
-                    boolean isKnown = loss == DeletedObjects.Loss.OBJECTS
-                            && holds.find(subject, HoldReason.NAMESPACE_DELETED).isPresent();
-                    if (!isKnown && routine.stream().noneMatch(glob -> glob.matches(namespace))) {
-                        holds.open(
-                                subject,
-                                loss == DeletedObjects.Loss.NAMESPACE
-                                        ? HoldReason.NAMESPACE_DELETED
-                                        : HoldReason.OBJECTS_DELETED,
-                                Optional.of(Hold.Copy.in(
-                                        last,
-                                        earlier.manifest(last)
-                                                .map(BackupManifest::bytes)
-                                                .orElse(0L))));
-                    }
-                }));
+    private void open(String namespace, DeletedObjects.Loss loss, Backup before, List<Glob> routine) {
+        String subject = Hold.ofNamespace(namespace);
+        // A namespace that is terminating loses its objects over several backups.
+        boolean isKnown = loss == DeletedObjects.Loss.OBJECTS
+                && holds.find(subject, HoldReason.NAMESPACE_DELETED).isPresent();
+        if (!isKnown && routine.stream().noneMatch(glob -> glob.matches(namespace))) {
+            long bytes = earlier.manifest(before).map(BackupManifest::bytes).orElse(0L);
+            holds.open(
+                    subject,
+                    loss == DeletedObjects.Loss.NAMESPACE ? HoldReason.NAMESPACE_DELETED : HoldReason.OBJECTS_DELETED,
+                    Optional.of(Hold.Copy.in(before, bytes)));
+        }
     }
 }

@@ -100,7 +100,7 @@ final class StatusProbes {
         ApiStatus status = ApiStatus.of(
                 api.source(), api.replacedServer(), order.backups().isPresent() ? claims(api) : Optional.empty());
         status.server()
-                .flatMap(server -> ServingCertificate.expiry(URI.create(server), PATIENCE))
+                .flatMap(server -> ServingCertificate.expiry(URI.create(server), order.scaled(PATIENCE)))
                 .ifPresent(ends -> certificates.add(new Certificate("api-server", ends)));
         api.clientCertificateEnds().ifPresent(ends -> certificates.add(new Certificate("api-client", ends)));
         return new ApiProbe(Optional.of(status), certificates);
@@ -152,7 +152,7 @@ final class StatusProbes {
         // Skips members that did not answer.
         status.members().stream()
                 .filter(member -> member.status().isPresent())
-                .forEach(member -> ServingCertificate.expiry(member.endpoint().uri(), PATIENCE)
+                .forEach(member -> ServingCertificate.expiry(member.endpoint().uri(), order.scaled(PATIENCE))
                         .ifPresent(ends -> certificates.add(
                                 new Headroom.Certificate(member.endpoint().toString(), ends))));
         return new EtcdProbe(Optional.of(status), Optional.empty(), Optional.empty(), certificates);

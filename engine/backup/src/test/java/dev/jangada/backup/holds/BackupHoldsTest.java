@@ -15,6 +15,7 @@ import dev.jangada.backup.format.HostFilesSummary;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.backup.retention.HeldBackups;
 import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.Retention;
@@ -72,6 +73,7 @@ final class BackupHoldsTest {
     private Map<String, Integer> hosts = Map.of("a", 5000, "b", 5000);
 
     private Circumstances circumstances = Circumstances.NONE;
+    private DeletionHolds.Comparison comparison = (_, _) -> Optional.empty();
 
     private static Instant night(long number) {
         return FIRST_NIGHT.plus(Duration.ofDays(number));
@@ -133,7 +135,7 @@ final class BackupHoldsTest {
         var tags = new ArrayList<>(List.of(
                 Backup.TAG, manifest.complete() ? Backup.COMPLETE : Backup.INCOMPLETE, new UidTag("uid", true).text()));
         if (isJudged) {
-            tags.addAll(BackupJudge.tags(holds(), manifest, circumstances, false, DeletionHolds.Comparison.NONE));
+            tags.addAll(BackupJudge.tags(holds(), manifest, circumstances, false, comparison));
         }
         var paths = new ArrayList<>(withEtcd ? List.of(Backup.ETCD_PATH) : List.of());
         if (hosts.values().stream().anyMatch(bytes -> bytes > 0)) {
@@ -440,5 +442,19 @@ final class BackupHoldsTest {
                         "jangada volumes restore shop/data --from backup:@2026-03-02T02:00:01Z",
                         "jangada backup create --accept shop/data");
         assertThat(text.in(Locale.of("pt", "BR"))).contains("2,5 MB");
+    }
+
+    @Test
+    void aDeletionIsHeldAlsoIfTheLastBackupCannotBeCompared() {
+        policy = TWO_DAYS;
+        nights(3);
+        comparison = (before, _) -> number(before) == 2
+                ? Optional.empty()
+                : Optional.of(
+                        new TreeMap<>(number(before) < 2 ? Map.of("shop", DeletedObjects.Loss.NAMESPACE) : Map.of()));
+        nights(10);
+
+        assertThat(open()).containsExactly("namespace:shop namespace-deleted 1");
+        assertThat(stored()).containsExactly(1L, 11L, 12L);
     }
 }

@@ -121,7 +121,8 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 plan,
                 clock,
                 listener,
-                (status, open) -> DiagnosedStatus.of(status, observe(status, open), WalReach.of(status, open)));
+                (status, open) ->
+                        DiagnosedStatus.of(status, observe(status, open), WalReach.of(status, open, plan.limit())));
     }
 
     /** Checks everything, as {@link #run} does, for the reports of a scheduled run. Invalid settings leave only the backups. */

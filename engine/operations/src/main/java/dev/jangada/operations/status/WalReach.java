@@ -5,6 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.HostStatus;
+import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.hosts.Command;
@@ -30,7 +31,7 @@ public record WalReach(Optional<Backup> since) {
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
     /** Finds the reach; empty if it is unknown, or if the newest etcd snapshot is from another etcd cluster. */
-    static Optional<WalReach> of(ClusterStatus status, ClusterStatus.Connections open) {
+    static Optional<WalReach> of(ClusterStatus status, ClusterStatus.Connections open, Duration limit) {
         List<HostStatus> hosts = status.controlPlane().hosts();
         if (hosts.isEmpty()
                 || status.backups().filter(seen -> seen.unreadable().isEmpty()).isEmpty()) {
@@ -40,7 +41,7 @@ public record WalReach(Optional<Backup> since) {
         Workers.inOrder(
                 hosts,
                 hosts.size(),
-                host -> firstIndex(host, open.hosts()),
+                host -> firstIndex(host, open.hosts(), StatusRequest.scaled(LIST_TIMEOUT, limit)),
                 first -> first.ifPresent(firstIndexes::add));
         try {
             return firstIndexes.stream()
@@ -52,14 +53,14 @@ public record WalReach(Optional<Backup> since) {
         }
     }
 
-    private static Optional<Long> firstIndex(HostStatus host, HostConnections connections) {
+    private static Optional<Long> firstIndex(HostStatus host, HostConnections connections, Duration timeout) {
         try {
             return host.facts()
                     .flatMap(HostFacts::clusterEtcd)
                     .flatMap(etcd -> connections
                             .get(host.host().name())
                             .asRoot()
-                            .output(Command.of("ls", "--", etcd.logDirectory()).within(LIST_TIMEOUT))
+                            .output(Command.of("ls", "--", etcd.logDirectory()).within(timeout))
                             .lines()
                             .filter(LogFile::isName)
                             .map(LogFile::firstIndex)
