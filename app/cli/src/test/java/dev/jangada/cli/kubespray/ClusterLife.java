@@ -1,34 +1,24 @@
 package dev.jangada.cli.kubespray;
 
+import static dev.jangada.cli.kubespray.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.lab.CommandResult;
-import dev.jangada.lab.LabException;
-import dev.jangada.lab.Wait;
 import dev.jangada.lab.kubespray.KubesprayLab;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The steps of {@link RealKubesprayTest}. Each one starts from the state that the previous one leaves on the hosts. */
-final class ClusterLife {
+/** The life of a cluster, from its installation to its reset. */
+final class ClusterLife implements Scenario {
 
-    private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(10);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+    /** The steps before which no API server works. */
+    private static final Set<String> WITHOUT_API_SERVER = Set.of("init", "install", "recover");
 
     private static final List<String> FIRST_CONTROL_PLANE = List.of("node1", "node2", "node3");
     private static final List<String> LATER_CONTROL_PLANE = List.of("node2", "node3", "node5");
     private static final String WORKER = "node4";
-
-    /** What a step does. */
-    interface Action {
-        void run() throws IOException;
-    }
-
-    record Step(String name, Action action) {}
 
     private final KubesprayLab lab;
     private final Workstation admin;
@@ -42,7 +32,8 @@ final class ClusterLife {
         this.newVersion = lab.kubernetesVersions().getLast();
     }
 
-    List<Step> steps() {
+    @Override
+    public List<Step> steps() {
         return List.of(
                 new Step("init", this::init),
                 new Step("install", this::install),
@@ -59,11 +50,11 @@ final class ClusterLife {
                 new Step("reset", this::reset));
     }
 
-    /** Waits until an installed cluster is back after its hosts have booted. */
-    void awaitApiServer() {
-        await(
-                "the API server is ready",
-                () -> admin.kubectl("get", "--raw=/readyz").exit() == 0);
+    @Override
+    public void afterBoot(String step) {
+        if (!WITHOUT_API_SERVER.contains(step)) {
+            admin.awaitApiServer();
+        }
     }
 
     private void init() throws IOException {
@@ -228,19 +219,5 @@ final class ClusterLife {
                 .containsExactlyInAnyOrderElementsOf(controlPlane.stream()
                         .map(host -> lab.address(host) + ":6443")
                         .toList());
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        Wait.until(
-                SETTLE_TIMEOUT,
-                () -> {
-                    if (condition.getAsBoolean()) {
-                        return true;
-                    }
-                    // Each try starts a program.
-                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                    return false;
-                },
-                () -> new LabException("timed out waiting until " + what));
     }
 }

@@ -26,11 +26,18 @@ final class Workstation {
     private static final Duration COMMAND_TIMEOUT = Duration.ofHours(2);
 
     private final KubesprayLab lab;
+    private final Path home;
     private final Path directory;
 
     Workstation(KubesprayLab lab) {
+        this(lab, lab.home(), "shop");
+    }
+
+    /** @param directory the cluster's directory, relative to the home directory */
+    Workstation(KubesprayLab lab, Path home, String directory) {
         this.lab = lab;
-        this.directory = lab.home().resolve("shop");
+        this.home = home;
+        this.directory = home.resolve(directory);
     }
 
     /** A file in the cluster's directory. */
@@ -53,6 +60,11 @@ final class Workstation {
         Files.writeString(
                 file("inventory/group_vars/all.yml"), Files.readString(lab.variables()), StandardOpenOption.APPEND);
         replace("jangada.yaml", "\nkubespray:\n", "\nkubespray:\n" + Files.readString(lab.settings()));
+    }
+
+    void awaitApiServer() {
+        Scenario.await(
+                "the API server is ready", () -> kubectl("get", "--raw=/readyz").exit() == 0);
     }
 
     /** Writes the hosts of the inventory. Control plane nodes run etcd and Pods too. */
@@ -115,9 +127,20 @@ final class Workstation {
     CommandResult kubectl(String... arguments) {
         var words = new ArrayList<>(List.of(Parts.path("kubectl").toString(), "--request-timeout=30s"));
         words.add("--kubeconfig=" + file("inventory/artifacts/admin.conf"));
-        words.add("--cache-dir=" + lab.home().resolve(".kube"));
+        words.add("--cache-dir=" + home.resolve(".kube"));
         words.addAll(List.of(arguments));
         return CommandResult.of(words, new byte[0]);
+    }
+
+    /** Runs the last command in an output that begins like this, as it is printed, and returns its standard output. */
+    String follow(String output, String beginning, String... more) {
+        String line =
+                output.lines().filter(text -> text.contains(beginning)).toList().getLast();
+        var words = new ArrayList<>(
+                List.of(line.substring(line.indexOf(beginning)).strip().split(" +")));
+        words.removeFirst();
+        words.addAll(List.of(more));
+        return succeed(words);
     }
 
     private List<String> withConfig(String... arguments) {
@@ -137,7 +160,7 @@ final class Workstation {
     private CommandResult run(List<String> words) {
         JavaCommand command = JavaCommand.of(Main.class)
                 .withOptions("--enable-native-access=ALL-UNNAMED", "-XX:TieredStopAtLevel=1")
-                .withEnvironment("HOME", lab.home().toString())
+                .withEnvironment("HOME", home.toString())
                 .withEnvironment("LC_ALL", "C.UTF-8");
         for (String kind : List.of("CONFIG", "DATA", "STATE", "CACHE")) {
             command = command.withEnvironment("XDG_" + kind + "_HOME", "");
