@@ -62,6 +62,8 @@ class DrillsInBrowserTest {
             tab.await("Falta um arquivo.");
             Looks.inBothLanguages(tab, server.address() + "/backups?", "backups-with-failed-drill");
             assertThat(tab.text()).contains("failed its drill");
+            assertThat(tab.run("document.querySelector('.legend').innerText").asText())
+                    .contains("failed its drill");
             Looks.inBothLanguages(tab, server.address() + "/backups/" + backup + "?", "backup-with-failed-drill");
             assertThat(tab.text()).contains("This backup failed its drill");
             tab.click("drill");

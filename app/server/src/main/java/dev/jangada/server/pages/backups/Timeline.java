@@ -106,6 +106,12 @@ public record Timeline(List<Night> nights) {
                         when(
                                 with(BackupState.DAMAGED).findAny().isPresent(),
                                 tag("li", Mark.BAD.with(BackupsMessage.DAMAGED))),
+                        when(
+                                nights.stream()
+                                        .anyMatch(night -> night.backup()
+                                                .flatMap(ListedBackup::failedDrill)
+                                                .isPresent()),
+                                tag("li", Mark.BAD.with(BackupsMessage.FAILED_ITS_DRILL))),
                         tag("li", Mark.NONE.with(BackupsMessage.MISSING)),
                         tag("li", Mark.BACK.with(BackupsMessage.RESTORED)),
                         tag("li", Mark.GONE.with(BackupsMessage.REMOVED))));
