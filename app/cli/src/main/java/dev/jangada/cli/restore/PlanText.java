@@ -257,16 +257,14 @@ final class PlanText {
     /** The source of a plan. An undo or a start names its restore, because it reads files that the user has never seen. */
     static String source(Terminal terminal, PlanHeader header) {
         return header.notes().stream()
-                .filter(PlanText::isOrigin)
+                .filter(note -> note.message() == RestoreMessage.UNDOES || note.message() == RestoreMessage.STARTS)
                 .findFirst()
-                .map(note -> note.message() == RestoreMessage.OVERWRITES
-                        ? note.arguments().getFirst()
-                        : terminal.text(
-                                note.message() == RestoreMessage.UNDOES
-                                        ? RestoreCommandMessage.RESTORE_UNDO_OF
-                                        : RestoreCommandMessage.RESTORE_START_OF,
-                                note.arguments().toArray()))
-                .orElse(header.source());
+                .map(note -> terminal.text(
+                        note.message() == RestoreMessage.UNDOES
+                                ? RestoreCommandMessage.RESTORE_UNDO_OF
+                                : RestoreCommandMessage.RESTORE_START_OF,
+                        note.arguments().toArray()))
+                .orElse(header.origin());
     }
 
     /** The target of a plan: its context, and the address of its API server if it is a running cluster. */

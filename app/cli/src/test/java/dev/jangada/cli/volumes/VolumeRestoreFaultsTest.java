@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -232,6 +233,10 @@ final class VolumeRestoreFaultsTest {
             String restore = pages.submit(volume, volume, "from=backup:" + backupId());
             String confirm = restore + "/confirm";
             pages.await(confirm, "type the name of the PVC: a-files-0");
+            assertThat(List.of(pages.read(restore), pages.read(confirm)))
+                    .allSatisfy(page -> assertThat(page)
+                            .containsPattern("The data of one volume. Cluster: \\S+ Source: backup")
+                            .doesNotContain("All namespaces", "--from live"));
             assertThatThrownBy(() -> pages.submit(confirm, confirm, "confirm=yes"))
                     .hasMessageContaining("Nothing was changed");
 

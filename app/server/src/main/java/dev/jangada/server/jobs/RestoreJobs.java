@@ -218,7 +218,7 @@ public final class RestoreJobs {
                         "restore",
                         folder.id(),
                         "source",
-                        header.source(),
+                        header.origin(),
                         "deletes",
                         Long.toString(header.count(Action.DELETE)
                                 + ConsequenceSummary.of(plan, 1).indirectDeletions())));

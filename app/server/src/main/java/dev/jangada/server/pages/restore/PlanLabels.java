@@ -45,7 +45,7 @@ final class PlanLabels {
                 where(format, header),
                 cluster(data, header),
                 source(format, data, header));
-        return header.sameCluster() && !isFollowUp(header)
+        return header.sameCluster() && !isFollowUp(header) && !header.overwritesData()
                 ? about + " " + format.text(RestorePageMessage.SAME_CLUSTER)
                 : about;
     }
@@ -61,6 +61,9 @@ final class PlanLabels {
                                 : RestorePageMessage.START_OF,
                         note.arguments().toArray());
             }
+        }
+        if (header.overwritesData()) {
+            return format.text(RestorePageMessage.ONE_VOLUME);
         }
         Map<String, String> mapping = header.options().namespaceMapping();
         return namespaces.isEmpty()
@@ -112,7 +115,7 @@ final class PlanLabels {
                             ? RestorePageMessage.STOPPED_OBJECTS
                             : RestorePageMessage.SAVED_OBJECTS);
         }
-        String source = header.source();
+        String source = header.origin();
         String name = data.backups().since(data.recently(CACHE_TTL), Duration.ZERO).value().stream()
                 .flatMap(list -> list.backups().stream())
                 .map(one -> one.backup())
@@ -126,6 +129,7 @@ final class PlanLabels {
                         + revision(format, source))
                 .orElse(source);
         return header.sourceTime()
+                .filter(_ -> !header.overwritesData())
                 .map(time -> format.text(RestorePageMessage.SOURCE_AGE, name, format.age(time)))
                 .orElse(name);
     }

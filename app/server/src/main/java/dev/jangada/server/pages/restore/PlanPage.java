@@ -54,6 +54,7 @@ record PlanPage(ClusterData data) {
         PlanHeader header = plan.header();
         PlanContents contents = PlanContents.of(plan);
         boolean isReady = header.writes() > 0 && header.obstacles().isEmpty();
+        boolean isVolume = header.overwritesData();
         Html title = title(format, header, contents);
         return Page.of(
                 title,
@@ -75,7 +76,7 @@ record PlanPage(ClusterData data) {
                         context,
                         RestoreAddress.of(stage.id(), RestoreAddress.SELECT),
                         hidden(SHOWN, shown(contents)),
-                        when(isReady, p(RestorePageMessage.UNTICK)),
+                        when(isReady && !isVolume, p(RestorePageMessage.UNTICK)),
                         actionSheet(format, header, contents, Action.DELETE, RestorePageMessage.ARE_DELETED),
                         actionSheet(format, header, contents, Action.CHANGE, RestorePageMessage.ARE_CHANGED),
                         actionSheet(format, header, contents, Action.CREATE, RestorePageMessage.ARE_CREATED),
@@ -87,15 +88,15 @@ record PlanPage(ClusterData data) {
                                         ? Html.all(
                                                 next("button.main", "confirm", RestorePageMessage.CONTINUE),
                                                 " ",
-                                                next("button", "plan", RestorePageMessage.UPDATE_PLAN),
+                                                when(!isVolume, next("button", "plan", RestorePageMessage.UPDATE_PLAN)),
                                                 " ")
                                         : Html.NONE,
                                 link(
                                         RestoreChoice.of(header)
                                                 .map(ChoiceForm::address)
-                                                .orElseGet(RestoreAddress::choose),
+                                                .orElse(isVolume ? Section.VOLUMES.address() : RestoreAddress.choose()),
                                         RestorePageMessage.CHOOSE_AGAIN))),
-                PlanLabels.isFollowUp(header) ? Html.NONE : command(line(header)));
+                PlanLabels.isFollowUp(header) || isVolume ? Html.NONE : command(line(header)));
     }
 
     /** Buttons that plan the same objects in another way. */
@@ -238,6 +239,7 @@ record PlanPage(ClusterData data) {
         return entry.action().writes()
                 && !isNeeded
                 && !entry.has(PlannedData.Use.IF_EMPTY)
+                && !entry.has(PlannedData.Use.OVERWRITE)
                 && !entry.has(ConsequenceType.HELM_ROLLED_BACK)
                 && !entry.hasReason(RestoreMessage.HELM_OTHER_REVISION);
     }

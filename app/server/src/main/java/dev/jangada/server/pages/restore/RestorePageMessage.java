@@ -177,5 +177,6 @@ enum RestorePageMessage implements Message {
     DELETED_EARLIER,
     DELETED_NAMESPACE,
     DELETED_OBJECTS,
-    RESTORE_FROM_BEFORE
+    RESTORE_FROM_BEFORE,
+    ONE_VOLUME
 }

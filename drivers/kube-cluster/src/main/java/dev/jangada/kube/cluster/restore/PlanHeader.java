@@ -241,6 +241,15 @@ public record PlanHeader(
         return notes.stream().anyMatch(note -> note.message() == message);
     }
 
+    /** Where the restored content comes from. A plan that overwrites a volume has the cluster as its {@link #source}. */
+    public String origin() {
+        return notes.stream()
+                .filter(note -> note.message() == RestoreMessage.OVERWRITES)
+                .findFirst()
+                .map(note -> note.arguments().getFirst())
+                .orElse(source);
+    }
+
     /** Whether the plan writes into the volume of an existing PVC, or undoes that. It does nothing else then. */
     public boolean overwritesData() {
         return options.has(RestoreFlag.VOLUME_DATA)
