@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -141,14 +140,11 @@ final class TotalLoss implements Scenario {
                 "--address=node1=" + lab.address(NEW_CONTROL_PLANE),
                 "--address=node2=" + lab.address(NEW_WORKER));
         Files.writeString(kept("next-steps"), output);
-        // Paths of the old workstation are not restored, and the lab has no internet.
-        assertThat(output)
-                .containsIgnoringWhitespaces("kubespray.directory", "kubespray.packages", "kubespray.mirrorCaFile");
-        String paths = Files.readString(lab.settings())
-                .lines()
-                .filter(line -> !line.contains("mirror:"))
-                .collect(Collectors.joining("\n", "", "\n"));
-        admin.replace("jangada.yaml", "\nkubespray:\n", "\nkubespray:\n" + paths);
+        // The lab has no internet. Without a terminal, the user confirms these keys by removing their comment signs.
+        for (String key : List.of("directory", "packages", "mirror")) {
+            assertThat(output).contains("kubespray." + key + ": ");
+            admin.replace("jangada.yaml", "# " + key + ": ", key + ": ");
+        }
     }
 
     private void reinstall() throws IOException {
