@@ -101,7 +101,7 @@ final class KubeadmStatusTest {
                         "--peer-urls=https://" + node1.address() + ":2390")
                 .orFail();
         assertThat(await("etcd-member-not-started").get("etcd-member-not-started"))
-                .endsWith("jangada recover run");
+                .containsPattern("jangada recover run --config \\S+$");
         jangada.must(
                 "recover", "run", "--yes", "--inventory", cluster.inventory().toString());
         await();
@@ -158,7 +158,7 @@ final class KubeadmStatusTest {
     }
 
     private void renew(Map<String, String> findings, String code) {
-        assertThat(findings.get(code)).endsWith("jangada certificates renew");
+        assertThat(findings.get(code)).containsPattern("jangada certificates renew --config \\S+$");
         jangada.must(
                 "certificates",
                 "renew",
