@@ -7,6 +7,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.change.ChangeCluster;
 import dev.jangada.operations.change.ChangeRequest;
 import dev.jangada.operations.setup.DetectedSettings;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,20 @@ final class ClusterInstallCommand extends ChangeCommand {
     @Override
     void afterSuccess(Path inventory) {
         Terminal terminal = jangada.terminal();
+        Optional<AwaitedCluster> lost =
+                AwaitedCluster.of(jangada.globals().cluster()).filter(AwaitedCluster::isRecoverable);
+        if (lost.isPresent()) {
+            terminal.hint(
+                    ClusterMessage.RECOVER_NEXT,
+                    jangada.globals()
+                            .followUp(
+                                    "jangada",
+                                    "recover",
+                                    "run",
+                                    "--from",
+                                    lost.get().source()));
+            return;
+        }
         boolean hasKubeconfig = DetectedSettings.kubeconfigOf(inventory).isPresent();
         if (hasKubeconfig && !jangada.globals().yes() && Confirmation.ask(jangada, ClusterMessage.ASK_SETUP)) {
             var words = new ArrayList<>(List.of("setup", "--inventory", inventory.toString()));

@@ -175,5 +175,6 @@ enum ClusterMessage implements Message {
     /** Before a plan that has none of Kubespray's playbooks. */
     OWN_PLAN,
     ASK_SETUP,
-    SETUP_NEXT
+    SETUP_NEXT,
+    RECOVER_NEXT
 }

@@ -14,6 +14,7 @@ import dev.jangada.lab.JavaCommand;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -187,6 +189,16 @@ final class ClusterLifeTest {
         assertThat(kubelet("node2")).isEqualTo("cluster.yml");
         assertThat(kubelet("node3")).isEmpty();
         assertThat(cluster("scale").err()).contains("already in the cluster");
+
+        // After a total loss, the empty cluster must not be set up for backups.
+        var lost = new AwaitedCluster(
+                Optional.of("uid"), "backup:latest", true, Optional.empty(), List.of(), List.of(), Map.of());
+        Path note = Files.write(AwaitedCluster.fileBeside(settings), lost.bytes());
+        String next = done("install --yes").err();
+        Files.delete(note);
+        assertThat(next)
+                .contains("jangada recover run --from backup:latest --config")
+                .doesNotContain("jangada setup");
     }
 
     @Test

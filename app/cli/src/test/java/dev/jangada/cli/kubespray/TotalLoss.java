@@ -139,7 +139,7 @@ final class TotalLoss implements Scenario {
                 "--ssh-key=" + newHome.resolve(".ssh/id_ed25519"),
                 "--address=node1=" + lab.address(NEW_CONTROL_PLANE),
                 "--address=node2=" + lab.address(NEW_WORKER));
-        Files.writeString(kept("next-steps"), output);
+        Files.writeString(kept("after-setup"), output);
         // The lab has no internet. Without a terminal, the user confirms these keys by removing their comment signs.
         for (String key : List.of("directory", "packages", "mirror")) {
             assertThat(output).contains("kubespray." + key + ": ");
@@ -148,11 +148,13 @@ final class TotalLoss implements Scenario {
     }
 
     private void reinstall() throws IOException {
-        admin.follow(Files.readString(kept("next-steps")), "jangada cluster install", "--yes");
+        Files.writeString(
+                kept("after-install"),
+                admin.follow(Files.readString(kept("after-setup")), "jangada cluster install", "--yes"));
     }
 
     private void recover() throws IOException {
-        String report = admin.follow(Files.readString(kept("next-steps")), "jangada recover run", "--yes");
+        String report = admin.follow(Files.readString(kept("after-install")), "jangada recover run", "--yes");
         Files.writeString(kept("report"), report);
         assertThat(report)
                 .containsIgnoringWhitespaces("responds at its Service address 10.240.0.1", "ok: 1 volume was restored")

@@ -115,7 +115,7 @@ final class Workstation {
 
     /** Runs a command of Jangada that must succeed, and returns its standard output. */
     String jangada(String... arguments) {
-        return succeed(withConfig(arguments));
+        return succeed(withConfig(arguments)).stdout();
     }
 
     /** Runs a command of Jangada that may fail. */
@@ -132,7 +132,7 @@ final class Workstation {
         return CommandResult.of(words, new byte[0]);
     }
 
-    /** Runs the last command in an output that begins like this, as it is printed, and returns its standard output. */
+    /** Runs the last command in an output that begins like this, as it is printed, and returns all its output. */
     String follow(String output, String beginning, String... more) {
         String line =
                 output.lines().filter(text -> text.contains(beginning)).toList().getLast();
@@ -140,7 +140,8 @@ final class Workstation {
                 List.of(line.substring(line.indexOf(beginning)).strip().split(" +")));
         words.removeFirst();
         words.addAll(List.of(more));
-        return succeed(words);
+        CommandResult result = succeed(words);
+        return result.stderr() + result.stdout();
     }
 
     private List<String> withConfig(String... arguments) {
@@ -149,12 +150,12 @@ final class Workstation {
         return words;
     }
 
-    private String succeed(List<String> words) {
+    private CommandResult succeed(List<String> words) {
         CommandResult result = run(words);
         assertThat(result.exit())
                 .as("exit code of %s:%n%s%s", words, result.stdout(), result.stderr())
                 .isZero();
-        return result.stdout();
+        return result;
     }
 
     private CommandResult run(List<String> words) {

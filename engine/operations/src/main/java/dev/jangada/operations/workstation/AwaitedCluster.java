@@ -76,6 +76,15 @@ public record AwaitedCluster(
         }
     }
 
+    /**
+     * Reads the note of a cluster.
+     *
+     * @throws Problem if there is one that cannot be read
+     */
+    public static Optional<AwaitedCluster> of(Cluster cluster) {
+        return cluster.user().settings().path().flatMap(AwaitedCluster::beside);
+    }
+
     /** Whether the settings of a cluster have the note. */
     public static boolean isAwaited(Cluster cluster) {
         return cluster.user()
@@ -117,8 +126,7 @@ public record AwaitedCluster(
      * @throws Problem if the cluster is awaited, and that is not it
      */
     public static void requireBack(Cluster cluster, Optional<Provenance> found) {
-        AwaitedCluster awaited =
-                cluster.user().settings().path().flatMap(AwaitedCluster::beside).orElse(null);
+        AwaitedCluster awaited = of(cluster).orElse(null);
         if (awaited != null && (found.isEmpty() || !awaited.is(found.get()))) {
             throw new Problem(
                     ExitCode.REFUSED,
