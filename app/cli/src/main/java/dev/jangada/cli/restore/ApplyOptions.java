@@ -3,6 +3,7 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
@@ -86,11 +87,15 @@ final class ApplyOptions {
         });
         ConsequenceSummary consequences = ConsequenceSummary.of(plan, 1);
         long count = consequences.deletionsToConfirm();
-        LocalizedMessage deleted = deleted(count - consequences.indirectDeletions(), consequences.indirectDeletions());
+        long indirect = consequences.indirectDeletions();
+        LocalizedMessage deleted = deleted(count - indirect, indirect);
         String deletions = Long.toString(count);
         String number = confirmed;
-        if (number != null && !number.equals(deletions)) {
-            throw new Problem(ExitCode.REFUSED, RestoreCommandMessage.RESTORE_CONFIRMED_OTHER, deleted, number);
+        // The plan also shows the deletions of Helm's records, which need no confirmation.
+        long shown = header.count(Action.DELETE);
+        if (number != null && !number.equals(deletions) && !number.equals(Long.toString(shown + indirect))) {
+            throw new Problem(
+                    ExitCode.REFUSED, RestoreCommandMessage.RESTORE_CONFIRMED_OTHER, deleted(shown, indirect), number);
         }
         boolean asksForNumber = count > 0 && number == null;
         if (!asksForNumber && jangada.globals().yes()) {

@@ -133,6 +133,13 @@ class HelmReleaseTest {
                         "the next helm upgrade or helm rollback overwrites these objects",
                         "--release wiki -n docs --existing replace");
         assertThat(restore("--release wiki")).contains("add: --existing replace");
+        assertThat(user.run("restore --from backup:latest --release wiki --existing replace --confirm=9".split(" "))
+                        .err())
+                .contains("deletes 1 object");
+        assertThat(user.run("restore --from backup:latest --release wiki --existing replace --confirm=1".split(" "))
+                        .err())
+                .as("the number that the plan shows is accepted")
+                .contains("--yes");
         assertThat(restore("--release wiki -n docs --existing replace --prune --confirm=3"))
                 .doesNotContain("Helm keeps", "blog");
 
