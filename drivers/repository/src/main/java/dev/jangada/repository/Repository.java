@@ -446,6 +446,13 @@ public final class Repository implements AutoCloseable {
         return new Snapshots(files(), record);
     }
 
+    /** The snapshots whose files are damaged in the storage, even if the local cache still has them. */
+    public Set<Id> damagedSnapshots() {
+        Set<Id> damaged = ConcurrentHashMap.newKeySet();
+        var _ = new Snapshots(new EncryptedFiles(direct, unlocked.key()), record).all((id, _) -> damaged.add(id));
+        return damaged;
+    }
+
     /**
      * Returns the files of a snapshot.
      *

@@ -189,16 +189,6 @@ final class ClusterLifeTest {
         assertThat(kubelet("node2")).isEqualTo("cluster.yml");
         assertThat(kubelet("node3")).isEmpty();
         assertThat(cluster("scale").err()).contains("already in the cluster");
-
-        // After a total loss, the empty cluster must not be set up for backups.
-        var lost = new AwaitedCluster(
-                Optional.of("uid"), "backup:latest", true, Optional.empty(), List.of(), List.of(), Map.of());
-        Path note = Files.write(AwaitedCluster.fileBeside(settings), lost.bytes());
-        String next = done("install --yes").err();
-        Files.delete(note);
-        assertThat(next)
-                .contains("jangada recover run --from backup:latest --config")
-                .doesNotContain("jangada setup");
     }
 
     @Test
@@ -431,5 +421,19 @@ final class ClusterLifeTest {
         assertThat(ran.code()).as(ran.out() + ran.err()).isEqualTo(5);
         assertThat(ran.out()).contains("different values of kube_network_plugin for node1, node2");
         assertThat(ran.err()).doesNotContain("Playbook");
+    }
+
+    @Test
+    @Order(13)
+    void afterATotalLossAnInstallationLeadsToTheRecovery() throws IOException {
+        settings("2.30.0");
+        Files.writeString(folder.resolve("group_vars/all.yml"), "kubelet_fail_cgroup_v1: false\n");
+        var lost = new AwaitedCluster(
+                Optional.of("uid"), "backup:latest", true, Optional.empty(), List.of(), List.of(), Map.of());
+        Files.write(AwaitedCluster.fileBeside(settings), lost.bytes());
+
+        assertThat(done("install --yes").err())
+                .contains("jangada recover run --from backup:latest --config")
+                .doesNotContain("jangada setup");
     }
 }

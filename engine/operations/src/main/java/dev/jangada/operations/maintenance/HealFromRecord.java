@@ -10,7 +10,6 @@ import dev.jangada.repository.format.Snapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Writes snapshot files again from the record of snapshots. Their data is still there, because no prune has run since they were lost. */
@@ -19,6 +18,7 @@ final class HealFromRecord {
     private final Repository repository;
     private final Consumer<Problem> warn;
     private int files;
+    private boolean hasDamagedFiles;
 
     HealFromRecord(Repository repository, Consumer<Problem> warn) {
         this.repository = repository;
@@ -30,6 +30,11 @@ final class HealFromRecord {
         return files;
     }
 
+    /** Whether {@link #rest} has left a damaged snapshot file. */
+    boolean hasDamagedFiles() {
+        return hasDamagedFiles;
+    }
+
     /** Puts back the vanished snapshots whose data is complete. */
     void vanished() {
         RepairRepository.parts(repository)
@@ -39,11 +44,13 @@ final class HealFromRecord {
     /** Does what is left after the copies have supplied what they have. */
     void rest() {
         for (Repository part : RepairRepository.parts(repository)) {
-            Set<Id> unreadable = ConcurrentHashMap.newKeySet();
-            var _ = part.snapshots().all((id, _) -> unreadable.add(id));
+            Set<Id> unreadable = part.damagedSnapshots();
             if (!unreadable.isEmpty() && !part.isAppendOnly()) {
-                part.forget(putBack(part, unreadable)).ifPresent(warn);
+                Set<Id> replaced = putBack(part, unreadable);
+                part.forget(replaced).ifPresent(warn);
+                unreadable.removeAll(replaced);
             }
+            hasDamagedFiles |= !unreadable.isEmpty();
         }
         Map<Id, Snapshot> left = repository.record().losses().vanished();
         // No copy has the audit records about this repository, but their summaries are in the snapshot files.

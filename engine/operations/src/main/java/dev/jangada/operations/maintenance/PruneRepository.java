@@ -131,15 +131,21 @@ public final class PruneRepository {
 
     private Optional<PruneResult> pruneOuter(PruneOptions options, Listener listener) {
         deleteFoldedChanges();
-        replaceDamagedAuditRecords();
+        var _ = replaceDamagedRecords();
         try {
             return prune(repository, DamageLog.Scope.OUTER, options, listener);
         } catch (Problem problem) {
-            if (problem.exitCode() != ExitCode.CORRUPT || !replaceDamagedAuditRecords()) {
+            if (problem.exitCode() != ExitCode.CORRUPT || !replaceDamagedRecords()) {
                 throw problem;
             }
             return prune(repository, DamageLog.Scope.OUTER, options, listener);
         }
+    }
+
+    /** A copy may have the whole record of a volume run, which a repair fetches. */
+    private boolean replaceDamagedRecords() {
+        boolean hasRuns = cluster.repository().copies().isEmpty() && DamagedRunRecords.replace(cluster, repository);
+        return replaceDamagedAuditRecords() || hasRuns;
     }
 
     /** Prunes the volume repository, if there is one. */

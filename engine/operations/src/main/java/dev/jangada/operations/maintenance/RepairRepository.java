@@ -38,7 +38,7 @@ public final class RepairRepository {
      *
      * @param indexes the repair of each of the {@link #parts}, by its location
      * @param healed the copies that have supplied something
-     * @param isHealed whether a check has found that everything can be restored; empty without copies, because then none is made
+     * @param isHealed whether a check has found that everything can be restored; empty without copies, because then none is made, unless a snapshot file remains damaged
      * @param putBack how many snapshots were written again from the record
      * @param vanished what is still missing of the recorded snapshots
      */
@@ -106,7 +106,8 @@ public final class RepairRepository {
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
             fromRecord.rest();
-            var result = new Result(indexes, List.of(), Optional.empty(), fromRecord.files(), recorded.vanished());
+            Optional<Boolean> isHealed = fromRecord.hasDamagedFiles() ? Optional.of(false) : Optional.empty();
+            var result = new Result(indexes, List.of(), isHealed, fromRecord.files(), recorded.vanished());
             check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
                     .forEach(cluster.notices()::warn);
             return result;
@@ -142,6 +143,9 @@ public final class RepairRepository {
         }
         // The records about the files of this repository are in no copy.
         if (!found.isHealed() && hasAskedAll && new PruneRepository(cluster, repository).replaceDamagedAuditRecords()) {
+            found = check.run(PackSelection.none(), CheckProgress.NONE);
+        }
+        if (!found.isHealed() && hasAskedAll && DamagedRunRecords.replace(cluster, repository)) {
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         found.warnings().forEach(cluster.notices()::warn);

@@ -37,5 +37,6 @@ enum UpkeepMessage implements Message {
     KEY_MAY_REMAIN,
     NO_COPIES,
     NOT_HEALED,
-    PROTECT_NOT_SET
+    PROTECT_NOT_SET,
+    RUN_RECORDS_REPLACED
 }

@@ -42,6 +42,8 @@ import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -356,6 +358,36 @@ class DamageTest {
 
         assertThat(check(PackSelection.all()).isIntact()).isTrue();
         assertThat(evidence(stored).verified(backup)).isTrue();
+    }
+
+    @Test
+    void aDamagedRecordOfAVolumeRunDoesNotStopPrunes() throws IOException {
+        Backup backup = stored.backUpWith(0, "db");
+        VolumeRuns runs = new VolumeStore(stored.repository()).runs();
+        Files.delete(pack(stored.repository(), runs.of(backup).orElseThrow().tree(), "volume-run.json"));
+
+        prune();
+
+        assertThat(check(PackSelection.all()).isIntact()).isTrue();
+        assertThat(runs.read(runs.of(backup).orElseThrow()).stored()).hasSize(1);
+    }
+
+    @Test
+    void aRepairReplacesADamagedSnapshotFileThatTheCacheStillHas() throws IOException {
+        Backup backup = stored.backUp(0);
+        try (Repository cached = stored.cluster().repository().open()) {
+            assertThat(cached.hasCache()).isTrue();
+            assertThat(new Backups(cached).list(Optional.empty())).hasSize(1);
+            flip(root.resolve("snapshots/" + backup.id()));
+
+            assertThat(RepairRepository.run(stored.cluster(), cached, false).putBack())
+                    .isOne();
+        }
+
+        assertThat(check(PackSelection.all()).isIntact()).isTrue();
+        assertThat(new Backups(stored.repository()).list(Optional.empty()))
+                .extracting(Backup::original)
+                .containsExactly(backup.id());
     }
 
     private VerifyBackup.Volumes verifyVolumes(Backup backup, VerifyBackup.Request request) {

@@ -15,5 +15,6 @@ enum StoreMessage implements Message {
     MEANS_PAUSED,
     MEANS_BACKUP_MODE,
     WITH_PAUSE,
-    NOT_PROTECTED
+    NOT_PROTECTED,
+    FAILURES_LOST
 }

@@ -3,7 +3,9 @@ package dev.jangada.volumes.store;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
@@ -76,6 +78,27 @@ public final class VolumeRuns {
                 withFailures || areFailuresAccepted(list(Optional.of(cluster)))
                         ? List.of(FAILURES_ACCEPTED_TAG)
                         : List.of());
+    }
+
+    /**
+     * Stores what is still known of a run whose record is damaged. It counts as limited, because it no longer shows which other PVCs existed.
+     *
+     * @param volumes the volume backups of the run that exist
+     * @return why the lock could not be deleted afterwards; empty if it was
+     * @throws Problem if the record cannot be stored
+     */
+    public Optional<Problem> addSummary(Entry damaged, List<VolumeBackup> volumes) {
+        List<VolumeRun.Stored> stored = volumes.stream()
+                .map(volume -> new VolumeRun.Stored(volume.id(), volume.summary(), 0, List.of(), List.of()))
+                .toList();
+        Instant finished = volumes.stream()
+                .map(volume -> volume.summary().finished())
+                .max(Comparator.naturalOrder())
+                .orElse(damaged.time());
+        Optional<Remark> failure = Optional.of(Remark.of(LocalizedMessage.of(StoreMessage.FAILURES_LOST)))
+                .filter(_ -> !damaged.isComplete());
+        return add(
+                new VolumeRun(damaged.origin(), damaged.time(), finished, true, stored, List.of(), List.of(), failure));
     }
 
     private Optional<Problem> add(VolumeRun run, List<Hold> accepting, List<String> marks) {
