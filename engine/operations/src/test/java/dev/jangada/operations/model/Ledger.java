@@ -185,13 +185,14 @@ final class Ledger {
 
     private List<String> otherVolumes(Restorer restorer, Promise promise, AsOf asOf) {
         // A limit of the guarantee: data that is not a backup's own is found by its date, even if that is wrong.
+        boolean isMisdated = asOf instanceof AsOf.OfBackup(Backup own) && misdated.contains(own.original());
         promise.volumes()
                 .keySet()
                 .removeIf(volume -> restorer.find(volume, asOf)
                         .filter(found -> !(asOf instanceof AsOf.OfBackup(Backup backup)
                                 && found.origin().belongsTo(backup)))
                         .flatMap(found -> found.origin().backup())
-                        .filter(misdated::contains)
+                        .filter(other -> isMisdated || misdated.contains(other))
                         .isPresent());
         return promise.volumes().entrySet().stream()
                 .filter(volume -> !restorer.files(volume.getKey(), asOf).equals(Optional.of(volume.getValue())))
