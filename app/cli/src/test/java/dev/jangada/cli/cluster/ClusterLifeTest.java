@@ -426,7 +426,8 @@ final class ClusterLifeTest {
     @Test
     @Order(13)
     void afterATotalLossAnInstallationLeadsToTheRecovery() throws IOException {
-        settings("2.30.0");
+        kubespray.commit("group_vars/all.yml", "{}\n");
+        settings("2.31.0");
         Files.writeString(folder.resolve("group_vars/all.yml"), "kubelet_fail_cgroup_v1: false\n");
         var lost = new AwaitedCluster(
                 Optional.of("uid"), "backup:latest", true, Optional.empty(), List.of(), List.of(), Map.of());
