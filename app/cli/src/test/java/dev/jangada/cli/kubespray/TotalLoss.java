@@ -24,20 +24,6 @@ final class TotalLoss implements Scenario {
             kube_service_addresses: 10.240.0.0/18
             """;
 
-    private static final String APPLICATION = """
-            {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: caju}}
-            ---
-            {apiVersion: v1, kind: PersistentVolume, metadata: {name: orders}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
-              local: {path: /srv/orders},
-              nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}}
-            ---
-            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: orders},
-              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: orders}}
-            ---
-            {apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {volumes: [{name: orders, persistentVolumeClaim: {claimName: orders}}],
-              containers: [{name: shop, image: "%s/pause:3.10", volumeMounts: [{name: orders, mountPath: /orders}]}]}}
-            """;
-
     /** The hosts of the lab that replace node1 and node2. */
     private static final String NEW_CONTROL_PLANE = "node4";
 
@@ -88,8 +74,7 @@ final class TotalLoss implements Scenario {
     private void protect() throws IOException {
         lab.run("node2", "mkdir -p /srv/orders && seq 50000 > /srv/orders/numbers")
                 .orFail();
-        Path manifest =
-                Files.writeString(lost.file("shop.yaml"), APPLICATION.formatted(lab.address(KubesprayLab.MIRROR)));
+        Path manifest = Files.writeString(lost.file("shop.yaml"), application(lab.address(KubesprayLab.MIRROR)));
         lost.kubectl("apply", "-f", manifest.toString()).orFail();
         lost.kubectl("wait", "--for=condition=Ready", "--timeout=5m", "pod/shop")
                 .orFail();
@@ -99,6 +84,22 @@ final class TotalLoss implements Scenario {
                 "--no-schedule",
                 "-r",
                 lab.folder().resolve("backups").toString());
+    }
+
+    private static String application(String registry) {
+        return """
+            {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: caju}}
+            ---
+            {apiVersion: v1, kind: PersistentVolume, metadata: {name: orders}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+              local: {path: /srv/orders},
+              nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}}
+            ---
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: orders},
+              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: orders}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {volumes: [{name: orders, persistentVolumeClaim: {claimName: orders}}],
+              containers: [{name: shop, image: "%s/pause:3.10", volumeMounts: [{name: orders, mountPath: /orders}]}]}}
+            """.formatted(registry);
     }
 
     private void lose() throws IOException {
