@@ -132,7 +132,7 @@ class TotalLossTest {
         // Without systemd on this machine, the recorder stays off, which the setup reports.
         assertThat(second.run("jangada setup --no-schedule --yes").stdout())
                 .contains("Backups now go to sftp:", "passed the drill")
-                .containsPattern("Backed up 2 PVCs .*, with \\d{1,2}(\\.\\d)? [kM]B of new data");
+                .containsPattern("Backed up 2 PVCs .*, with ([\\d.]+ kB|\\d{1,2}(\\.\\d)? MB) of new data");
     }
 
     /** Sets up the backups, records a change after them, and returns the recovery sheet. */
