@@ -66,6 +66,8 @@ class ReleasedFilesTest {
         for (String line : Files.readAllLines(folder.resolve("answers/commands"))) {
             String name = line.substring(0, line.indexOf(' '));
             String command = line.substring(line.indexOf(' ') + 1)
+                    // Without the option, the report is about the current month.
+                    .replace("backup evidence", "backup evidence --month 2026-12")
                     .replace("ID", finishedRestore())
                     .replace("snapshot.db", folder.resolve("snapshot.db").toString())
                     .replace("dump:dump", "dump:" + folder.resolve("dump"));
