@@ -390,6 +390,18 @@ class DamageTest {
                 .containsExactly(backup.id());
     }
 
+    @Test
+    void aRepairThatLeavesADamagedSnapshotFileIsNotWhole() throws IOException {
+        stored.backUp(0);
+        Path unknown = Files.write(root.resolve("snapshots/" + "a".repeat(64)), new byte[100]);
+
+        boolean isWhole = opened(repository ->
+                RepairRepository.run(stored.cluster(), repository, false).isWhole());
+
+        assertThat(isWhole).isFalse();
+        assertThat(unknown).exists();
+    }
+
     private VerifyBackup.Volumes verifyVolumes(Backup backup, VerifyBackup.Request request) {
         try (VerifyBackup verify = VerifyBackup.plan(stored.cluster(), _ -> backup)) {
             return verify.run(request, VerifyBackup.Listener.NONE).volumes();
