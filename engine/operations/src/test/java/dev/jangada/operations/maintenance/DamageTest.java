@@ -1,5 +1,6 @@
 package dev.jangada.operations.maintenance;
 
+import static dev.jangada.operations.maintenance.Damages.flip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,6 @@ import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.check.ScrubPosition;
-import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.Snapshot;
@@ -42,8 +42,6 @@ import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
-import dev.jangada.volumes.store.VolumeRuns;
-import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,30 +140,15 @@ class DamageTest {
                 .entry();
     }
 
-    private static Path pack(Repository repository, Id tree, String file) {
-        Id blob = repository.tree(tree).find(file).orElseThrow().content().getFirst();
-        String pack =
-                repository.reloadIndex().find(Blob.data(blob)).getFirst().pack().toString();
-        return Path.of(repository.location(), "data", pack.substring(0, 2), pack);
-    }
-
     private Path pack(Backup backup) {
-        return pack(stored.repository(), backup.tree(), BackupLayout.MANIFEST);
+        return Damages.pack(stored.repository(), backup.tree(), BackupLayout.MANIFEST);
     }
 
     private Path pack(String volume) {
-        return pack(
+        return Damages.pack(
                 stored.repository().nested().orElseThrow(),
                 stored.volume(volume).tree(),
                 VolumeContent.DATA + "/file");
-    }
-
-    /** Damages the first blob; a second call undoes that. */
-    private static void flip(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[20] ^= 1;
-        Files.delete(file);
-        Files.write(file, bytes);
     }
 
     @Test
@@ -349,7 +332,7 @@ class DamageTest {
     @Test
     void aDamagedAuditRecordDoesNotStopPrunes() throws IOException {
         Backup backup = stored.backUp(0);
-        Files.delete(pack(
+        Files.delete(Damages.pack(
                 stored.repository(),
                 record(Evidence.Kind.VERIFY, backup, Evidence.Verdict.OK).tree(),
                 "evidence.json"));
@@ -358,48 +341,6 @@ class DamageTest {
 
         assertThat(check(PackSelection.all()).isIntact()).isTrue();
         assertThat(evidence(stored).verified(backup)).isTrue();
-    }
-
-    @Test
-    void aDamagedRecordOfAVolumeRunDoesNotStopPrunes() throws IOException {
-        Backup backup = stored.backUpWith(0, "db");
-        VolumeRuns runs = new VolumeStore(stored.repository()).runs();
-        Files.delete(pack(stored.repository(), runs.of(backup).orElseThrow().tree(), "volume-run.json"));
-
-        prune();
-
-        assertThat(check(PackSelection.all()).isIntact()).isTrue();
-        assertThat(runs.read(runs.of(backup).orElseThrow()).stored()).hasSize(1);
-    }
-
-    @Test
-    void aRepairReplacesADamagedSnapshotFileThatTheCacheStillHas() throws IOException {
-        Backup backup = stored.backUp(0);
-        try (Repository cached = stored.cluster().repository().open()) {
-            assertThat(cached.hasCache()).isTrue();
-            assertThat(new Backups(cached).list(Optional.empty())).hasSize(1);
-            flip(root.resolve("snapshots/" + backup.id()));
-
-            assertThat(RepairRepository.run(stored.cluster(), cached, false).putBack())
-                    .isOne();
-        }
-
-        assertThat(check(PackSelection.all()).isIntact()).isTrue();
-        assertThat(new Backups(stored.repository()).list(Optional.empty()))
-                .extracting(Backup::original)
-                .containsExactly(backup.id());
-    }
-
-    @Test
-    void aRepairThatLeavesADamagedSnapshotFileIsNotWhole() throws IOException {
-        stored.backUp(0);
-        Path unknown = Files.write(root.resolve("snapshots/" + "a".repeat(64)), new byte[100]);
-
-        boolean isWhole = opened(repository ->
-                RepairRepository.run(stored.cluster(), repository, false).isWhole());
-
-        assertThat(isWhole).isFalse();
-        assertThat(unknown).exists();
     }
 
     private VerifyBackup.Volumes verifyVolumes(Backup backup, VerifyBackup.Request request) {
