@@ -131,7 +131,7 @@ class TotalLossTest {
 
         // Without systemd on this machine, the recorder stays off, which the setup reports.
         assertThat(second.run("jangada setup --no-schedule --yes").stdout())
-                .contains("Backups now go to sftp:", "passed the drill")
+                .containsSubsequence("passed the drill", "Backups now go to sftp:", "The setup of production is")
                 .containsPattern("Backed up 2 PVCs .*, with ([\\d.]+ kB|\\d{1,2}(\\.\\d)? MB) of new data");
     }
 

@@ -7,7 +7,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.change.ChangeCluster;
 import dev.jangada.operations.change.ChangeRequest;
 import dev.jangada.operations.setup.DetectedSettings;
-import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.operations.setup.RestoredCluster;
 import dev.jangada.problem.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,18 +47,12 @@ final class ClusterInstallCommand extends ChangeCommand {
     @Override
     void afterSuccess(Path inventory) {
         Terminal terminal = jangada.terminal();
-        Optional<AwaitedCluster> lost =
-                AwaitedCluster.of(jangada.globals().cluster()).filter(AwaitedCluster::isRecoverable);
-        if (lost.isPresent()) {
+        Optional<String> source =
+                RestoredCluster.sourceToRecover(jangada.globals().cluster());
+        if (source.isPresent()) {
             terminal.hint(
                     ClusterMessage.RECOVER_NEXT,
-                    jangada.globals()
-                            .followUp(
-                                    "jangada",
-                                    "recover",
-                                    "run",
-                                    "--from",
-                                    lost.get().source()));
+                    jangada.globals().followUp("jangada", "recover", "run", "--from", source.get()));
             return;
         }
         boolean hasKubeconfig = DetectedSettings.kubeconfigOf(inventory).isPresent();

@@ -141,9 +141,7 @@ public final class SetupCommand implements Callable<Integer> {
         if (early.isPresent()) {
             return early.get().code();
         }
-        int code = setUp(shell, restored.map(RestoredCluster::request).orElse(request), questions, support);
-        restored.ifPresent(cluster -> cluster.advice().forEach(note -> PlanText.note(terminal, note)));
-        return code;
+        return setUp(shell, restored.map(RestoredCluster::request).orElse(request), questions, support, restored);
     }
 
     private void protect(DatabaseSetup databases) {
@@ -169,7 +167,12 @@ public final class SetupCommand implements Callable<Integer> {
         }
     }
 
-    private int setUp(Cluster shell, SetupRequest request, SetupQuestions questions, TimerSupport support)
+    private int setUp(
+            Cluster shell,
+            SetupRequest request,
+            SetupQuestions questions,
+            TimerSupport support,
+            Optional<RestoredCluster> restored)
             throws InterruptedException {
         Terminal terminal = jangada.terminal();
         SetupPlan plan = SetupPlanner.plan(shell, request, questions, terminal.locale());
@@ -196,6 +199,7 @@ public final class SetupCommand implements Callable<Integer> {
             if (plan.summary().unprotectedDatabases().isEmpty()) {
                 new PlanText(terminal, tested).unprotectedDatabases();
             }
+            restored.ifPresent(cluster -> cluster.advice().forEach(note -> PlanText.note(terminal, note)));
         });
         return (isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }

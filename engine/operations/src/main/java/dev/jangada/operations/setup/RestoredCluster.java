@@ -130,7 +130,7 @@ public final class RestoredCluster {
         return request.forRestored(member.name());
     }
 
-    private Cluster cluster() {
+    Cluster cluster() {
         UserSetup user = shell.user();
         return new Cluster(
                         member.setup(user.environment(), user.notices(), user.prompt()),
@@ -233,13 +233,7 @@ public final class RestoredCluster {
                 throw new Problem(ExitCode.USAGE, SetupMessage.NO_NEW_CLUSTER);
             }
             if (other.isEmpty()) {
-                return last.filter(this::isSinceRestore)
-                        .map(procedure -> switch (procedure.phase().state()) {
-                            case UNFINISHED -> State.RECOVERING;
-                            case DONE -> procedure.plan() instanceof RecoveryPlan ? State.RECOVERED : State.AWAY;
-                            case ABORTED -> State.AWAY;
-                        })
-                        .orElse(State.AWAY);
+                return unreachable(cluster(), last);
             }
             if (mayWrite) {
                 adopt(other.get());
@@ -248,9 +242,25 @@ public final class RestoredCluster {
         return last.filter(procedure -> procedure.phase().isUnfinished()).isPresent() ? State.RECOVERING : State.BACK;
     }
 
-    private boolean isSinceRestore(ProcedureProgress<ProcedurePlan> procedure) {
-        Instant restored = AwaitedCluster.restoredAt(cluster()).orElse(Instant.EPOCH);
-        return procedure.lastActivity().filter(restored::isBefore).isPresent();
+    /** The source from which a cluster with restored settings is still to be recovered. */
+    public static Optional<String> sourceToRecover(Cluster cluster) {
+        return AwaitedCluster.of(cluster)
+                .filter(AwaitedCluster::isRecoverable)
+                .filter(_ -> unreachable(cluster, new ProcedureFinder(cluster).newestLocal()) != State.RECOVERED)
+                .map(AwaitedCluster::source);
+    }
+
+    /** The state of a cluster that does not answer, from the last procedure on this machine. */
+    private static State unreachable(Cluster cluster, Optional<ProcedureProgress<ProcedurePlan>> last) {
+        Instant restored = AwaitedCluster.restoredAt(cluster).orElse(Instant.EPOCH);
+        return last.filter(procedure ->
+                        procedure.lastActivity().filter(restored::isBefore).isPresent())
+                .map(procedure -> switch (procedure.phase().state()) {
+                    case UNFINISHED -> State.RECOVERING;
+                    case DONE -> procedure.plan() instanceof RecoveryPlan ? State.RECOVERED : State.AWAY;
+                    case ABORTED -> State.AWAY;
+                })
+                .orElse(State.AWAY);
     }
 
     private Optional<PortableKubeconfig> ofUser() {

@@ -9,7 +9,12 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.StoredSettings;
 import dev.jangada.backup.hosts.Workstation;
+import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.hosts.procedure.PlanTarget;
+import dev.jangada.hosts.procedure.PlannedStep;
+import dev.jangada.hosts.procedure.ProcedurePlan;
+import dev.jangada.hosts.procedure.ProcedureStore;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
@@ -18,9 +23,13 @@ import dev.jangada.operations.access.HostOverrides;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.procedure.Procedures;
 import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.operations.workstation.SettingsCapture;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.plan.RecoveryCase;
+import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.recovery.step.StepType;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.repository.write.SnapshotWriter;
@@ -31,6 +40,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -437,6 +447,44 @@ final class SettingsRestoreTest {
         assertThat(settings.hosts().getFirst().address()).contains("10.9.0.1");
         assertThat(file).content().contains("# The three of the harbour");
         assertThat(settings.cluster().kubeconfig().orElseThrow()).content().contains("https://api.new.test:6443");
+    }
+
+    @Test
+    void aRecoveryIsNotProposedAgainAfterItHasSucceeded() throws IOException {
+        try (StoredNights nights = nights("/lost/nas")) {
+            backUp(nights);
+        }
+        var _ = restore(_ -> {});
+        Cluster cluster = RestoredCluster.find(shell(), request()).orElseThrow().cluster();
+        assertThat(RestoredCluster.sourceToRecover(cluster)).contains("backup:latest");
+
+        ProcedureStore<ProcedurePlan> store = Procedures.store(cluster);
+        JournalFolder journal = store.create();
+        var target = new PlanTarget(Optional.empty(), Map.of("node1", new PlanTarget.Machine("node1", "")));
+        store.save(
+                new RecoveryPlan(
+                        journal.id(),
+                        RecoveryCase.QUORUM_LOST,
+                        Optional.of("node1"),
+                        Optional.empty(),
+                        "a".repeat(32),
+                        0,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of(new PlannedStep(StepType.LOCK, List.of("node1"))),
+                        List.of(),
+                        List.of(),
+                        Duration.ZERO,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        target,
+                        List.of()),
+                journal);
+        Files.writeString(journal.journal(), "{\"time\":\"%s\",\"event\":\"done\"}\n".formatted(Instant.now()));
+
+        assertThat(RestoredCluster.sourceToRecover(cluster)).isEmpty();
     }
 
     @Test
