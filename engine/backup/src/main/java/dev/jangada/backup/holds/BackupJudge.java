@@ -3,6 +3,7 @@ package dev.jangada.backup.holds;
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.format.NumberTag;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,9 @@ public final class BackupJudge {
 
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
     private static final int MAX_DAYS_BETWEEN_BACKUPS = 7;
+
+    /** A recovery raises the revision by 1,000,000,000. Half of that tells it from normal use. */
+    private static final long RECOVERY_REVISION_GAP = 500_000_000;
 
     private final BackupHolds earlier;
     private final BackupManifest manifest;
@@ -65,6 +69,7 @@ public final class BackupJudge {
         tags.add(NumberTag.SEQUENCE.of(NumberTag.sequence(lastTags) + 1));
         clock();
         etcd();
+        manifest.etcd().ifPresent(this::recovery);
         hosts();
         objects();
         if (!isOtherCluster && !circumstances.isNewCluster()) {
@@ -138,6 +143,28 @@ public final class BackupJudge {
         Optional<Hold.Copy> last =
                 earlier.ofThisCluster().findFirst().filter(Backup::withEtcd).map(earlier::etcdCopy);
         absent(Hold.ETCD, Hold.ETCD, HoldReason.OMITTED, last);
+    }
+
+    /** The rules would replace the last backup from before a recovery with one of the same day, which may have an earlier state. */
+    private void recovery(EtcdSnapshotInfo current) {
+        earlier.ofThisCluster()
+                .filter(Backup::withEtcd)
+                .findFirst()
+                .ifPresent(last -> earlier.manifest(last)
+                        .filter(before -> before.clusterUid().equals(manifest.clusterUid()))
+                        .flatMap(BackupManifest::etcd)
+                        .filter(before -> isRecovered(before, current))
+                        .ifPresent(before -> holds.open(
+                                Hold.ofRevision(before.revision()),
+                                HoldReason.RECOVERED,
+                                Optional.of(earlier.etcdCopy(last)))));
+    }
+
+    /** A restore by hand may not raise the revision. Of two concurrent backups, the earlier snapshot can be stored last. */
+    private static boolean isRecovered(EtcdSnapshotInfo before, EtcdSnapshotInfo current) {
+        long growth = current.revision() - before.revision();
+        return growth > RECOVERY_REVISION_GAP
+                || (growth < 0 && current.takenAt().isAfter(before.takenAt()));
     }
 
     private void hosts() {

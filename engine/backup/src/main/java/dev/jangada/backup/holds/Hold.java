@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Something that newer backups lack, and its last good copy, which retention keeps.
  *
- * @param subject what is lacking, as the user names it in {@code backup create --accept}: one of the constants, {@code host:NAME}, {@code namespace:NAME} or
+ * @param subject what is lacking, as the user names it in {@code backup create --accept}: one of the constants, {@code host:NAME}, {@code namespace:NAME}, {@code revision:NUMBER} or
  *     {@code NAMESPACE/PVC}
  * @param copy empty if there is none, for example for a host that could never be read
  */
@@ -72,6 +72,11 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     /** The subject for what was deleted in a namespace, or with it. */
     public static String ofNamespace(String name) {
         return NAMESPACE_PREFIX + name;
+    }
+
+    /** The subject for the last backed-up state of etcd before a recovery. */
+    static String ofRevision(long revision) {
+        return "revision:" + revision;
     }
 
     /** The name of the namespace, if the subject is one. */

@@ -32,5 +32,6 @@ enum HoldMessage implements Message {
     RECORDER_SILENT,
     NAMESPACE_DELETED,
     OBJECTS_DELETED,
-    THE_NAMESPACE
+    THE_NAMESPACE,
+    RECOVERED
 }

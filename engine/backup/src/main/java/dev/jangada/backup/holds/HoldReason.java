@@ -29,6 +29,8 @@ public enum HoldReason {
     NAMESPACE_DELETED(false, 14, HoldMessage.NAMESPACE_DELETED),
     /** A namespace has lost a PVC, or many objects. */
     OBJECTS_DELETED(false, 14, HoldMessage.OBJECTS_DELETED),
+    /** etcd was recovered or restored, possibly to an earlier state. */
+    RECOVERED(false, 30, HoldMessage.RECOVERED),
     /** Either no backup was made for a long time, or all clocks have jumped. */
     TIME_JUMP(false, 7, HoldMessage.TIME_JUMP),
     /** The recorder is dead, which has an alarm of its own. This hold follows from the change log, and is not stored. */

@@ -65,6 +65,7 @@ final class BackupHoldsTest {
     private RetentionPolicy policy = LAST_ONE;
     private int today = -1;
     private long objects = 1000;
+    private long revision = 5000;
     private boolean withEtcd = true;
     private Selection selection = Selection.ALL;
     private boolean isJudged = true;
@@ -170,7 +171,7 @@ final class BackupHoldsTest {
         json.putObject("etcd")
                 .put("takenAt", night(today).toString())
                 .put("clusterId", "1")
-                .put("revision", 1)
+                .put("revision", revision)
                 .put("compactRevision", -1)
                 .put("size", 9000)
                 .put("sha256", "")
@@ -251,6 +252,26 @@ final class BackupHoldsTest {
         assertThat(holds().all()).noneMatch(Hold::needsAttention);
         nights(1);
         assertThat(stored()).containsExactly(32L);
+    }
+
+    @Test
+    void theLastBackupBeforeEachRecoveryIsHeldQuietlyForThirtyDays() {
+        nights(2);
+        revision = 1_000_004_000;
+        nights(2);
+        // A restore by hand, which does not raise the revision.
+        revision = 3000;
+        nights(1);
+        revision = 900_000;
+        nights(1);
+
+        assertThat(open()).containsExactly("revision:5000 recovered 1", "revision:1000004000 recovered 3");
+        assertThat(stored()).containsExactly(1L, 3L, 5L);
+        assertThat(holds().all()).noneMatch(Hold::needsAttention);
+        accept("revision:5000");
+        assertThat(stored()).containsExactly(3L, 6L);
+        nights(29);
+        assertThat(stored()).containsExactly(35L);
     }
 
     @Test
