@@ -109,5 +109,6 @@ enum RecoverMessage implements Message {
     OWN_STEP,
     OWN_NEXT,
     CASE_UNDECIDED,
-    NEXT_SETUP
+    NEXT_SETUP,
+    DATA_LATER_BACKUP
 }

@@ -37,7 +37,10 @@ record RecoveredDataText(Terminal terminal, RecoveredData data) {
         add(
                 lines,
                 data.volumes(VolumeAction.NO_BACKUP),
-                volume -> item(RecoverMessage.DATA_NO_BACKUP, volume.pvc(), volume.host()));
+                volume -> volume.files()
+                        .map(later ->
+                                item(RecoverMessage.DATA_LATER_BACKUP, volume.pvc(), volume.host(), age(later.time())))
+                        .orElseGet(() -> item(RecoverMessage.DATA_NO_BACKUP, volume.pvc(), volume.host())));
         add(
                 lines,
                 data.volumes(VolumeAction.SKIP),
@@ -64,7 +67,7 @@ record RecoveredDataText(Terminal terminal, RecoveredData data) {
         commands(
                 lines,
                 RecoverMessage.DATA_RESTORE_LATER,
-                Stream.of(VolumeAction.SKIP, VolumeAction.UNCHECKED)
+                Stream.of(VolumeAction.SKIP, VolumeAction.NO_BACKUP, VolumeAction.UNCHECKED)
                         .flatMap(action -> data.volumes(action).stream())
                         .flatMap(volume -> volume.files().stream())
                         .map(RecoveredData.StoredFiles::command));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.CliResult;
+import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.storage.Postgres;
@@ -119,6 +120,11 @@ final class VolumeRecoveryTest {
     /** The backup's PersistentVolumes name directories that the provisioner has deleted since, except those of "web" and "ledger". */
     private static void aRecoveryRestoresOnlyTheLostDirectories(VolumeLab lab, VolumeTrial trial, long committed) {
         lab.exec("shop", "web-0", "echo newer >/data/private/file");
+        String source = BackupFixture.json(trial.succeeds("backup", "show", "latest", "-ojson"))
+                .path("id")
+                .asText();
+        lab.kubectl("label", "pvc", "cache", "-n", "shop", "velero.io/exclude-from-backup-");
+        trial.succeeds("backup", "create", "--volumes");
         SystemdHost node = lab.cluster().host("node1");
         String lost = VolumeLab.LOCAL_PATH + "/by-app/cache";
         var _ = node.shell("rm -r " + lost);
@@ -126,7 +132,7 @@ final class VolumeRecoveryTest {
         node.write("/usr/local/bin/restorecon", "#!/bin/sh\n[ $# = 0 ] || echo \"$@\" >>/run/restorecon\n");
         var _ = node.shell("cd /usr/local/bin; chmod 755 restorecon; ln -s restorecon selinuxenabled");
 
-        CliResult recovered = trial.backups().run("recover", "run", "--from=backup:latest", "--yes");
+        CliResult recovered = trial.backups().run("recover", "run", "--from=backup:" + source, "--yes");
 
         System.out.println(recovered.err() + recovered.out());
         assertThat(recovered.code()).as(recovered.err() + recovered.out()).isEqualTo(ExitCode.INCOMPLETE.code());
@@ -137,9 +143,12 @@ final class VolumeRecoveryTest {
                         "volume shop/web: keeps the files",
                         "volume billing/ledger: keeps the files",
                         "ok: 1 volume was restored",
+                        "volume shop/cache on node1: empty, because it is lost and its first backup is later",
+                        "jangada volumes restore cache -n shop --from backup:",
                         "FAILED: 1 lost volume was not restored: shop/cache",
                         "jangada volumes cat shop/db.statefulset --from backup:")
                 .containsOnlyOnce("FAILED:");
+        assertThat(node.shell("stat -c %a " + lost + "; ls -A " + lost)).isEqualTo("777\n");
         var database = new Postgres(lab, "shop");
         assertThat(database.ordersOnceRunning()).isGreaterThanOrEqualTo(committed);
         assertThat(node.read(VolumeLab.LOCAL_PATH + "/by-app/web/private/file")).isEqualTo("newer\n");

@@ -129,6 +129,13 @@ final class BackupPvcs implements AutoCloseable {
         return Optional.ofNullable(stored.get(volume.name())).filter(VolumeBackup::hasFiles);
     }
 
+    /** The first backup of a volume's files, if all are later than the objects. */
+    Optional<VolumeBackup> laterFiles(BoundVolume volume) {
+        return volumes.catalog().history(volume.name()).stream()
+                .findFirst()
+                .filter(first -> first.hasFiles() && first.time().isAfter(time()));
+    }
+
     /** If the repository has lost the files of a volume, says so and names an intact copy. */
     Optional<Problem> missingFiles(BoundVolume volume) {
         return Optional.of(volume.name()).filter(missing::contains).map(volumes::missing);

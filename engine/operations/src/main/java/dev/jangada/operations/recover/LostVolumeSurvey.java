@@ -103,6 +103,13 @@ final class LostVolumeSurvey {
             if (action != VolumeAction.KEEP) {
                 volumes.add(new PlannedVolume(volume.name().toString(), name, action));
             }
+            if (action.isLost()
+                    && action != VolumeAction.RESTORE
+                    && directory.state() == FoundDirectory.State.MISSING
+                    && !LostVolumes.isProvisioned(volume)) {
+                warnings.add(LocalizedMessage.of(
+                        RecoveryMessage.VOLUME_NEEDS_DIRECTORY, volume.name().toString(), directory.path(), name));
+            }
             if (action == VolumeAction.NO_BACKUP) {
                 pvcs.missingFiles(volume).ifPresent(problem -> warnings.add(problem.localized()));
             } else if (action == VolumeAction.RESTORE) {

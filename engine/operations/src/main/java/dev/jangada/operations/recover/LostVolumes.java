@@ -6,6 +6,7 @@ import dev.jangada.operations.restore.RestoreStorage;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
 import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
@@ -14,6 +15,7 @@ import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.restore.BoundVolume;
 import dev.jangada.volumes.restore.LostDirectory;
 import dev.jangada.volumes.restore.NodeVolumes;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the backed-up files into the volume directories that the nodes have lost. */
 final class LostVolumes implements VolumeData {
@@ -94,6 +97,26 @@ final class LostVolumes implements VolumeData {
     }
 
     @Override
+    public Optional<String> provisionedDirectory(PlannedVolume planned) {
+        BoundVolume volume = pvcs.get(planned.pvc());
+        if (!isProvisioned(volume)) {
+            return Optional.empty();
+        }
+        NodeHost host = host(volume);
+        String resolved =
+                FoundDirectory.survey(host, List.of(path(volume))).getFirst().path();
+        Stream.of(path(volume), resolved)
+                .forEach(path -> system.check(volume.volume().name(), path, host.kubeletRoot()));
+        return Optional.of(resolved);
+    }
+
+    /** The static provisioner of SIG Storage only announces disks that the user has mounted. */
+    static boolean isProvisioned(BoundVolume volume) {
+        String provisioner = VolumeApi.annotation(volume.volume().tree(), "pv.kubernetes.io/provisioned-by");
+        return !provisioner.isEmpty() && !provisioner.startsWith("local-volume-provisioner");
+    }
+
+    @Override
     public void write(PlannedVolume planned, Consumer<LocalizedMessage> progress) {
         BoundVolume volume = pvcs.get(planned.pvc());
         NodeHost host = host(volume);
@@ -122,8 +145,12 @@ final class LostVolumes implements VolumeData {
                     name,
                     new PlannedVolume(
                             name, "", volume.directory().isPresent() ? VolumeAction.KEEP : VolumeAction.OTHER_STORAGE));
-            volumes.add(new RecoveredData.Volume(
-                    name, found.host(), found.action(), pvcs.files(volume).map(this::describe)));
+            Optional<RecoveredData.StoredFiles> files = found.action() == VolumeAction.NO_BACKUP
+                    ? pvcs.laterFiles(volume)
+                            .map(later -> describe(
+                                    later, pvcs.volumes().sourceOf(later).toString()))
+                    : pvcs.files(volume).map(backup -> describe(backup, sourceName));
+            volumes.add(new RecoveredData.Volume(name, found.host(), found.action(), files));
             kept.merge(volume.name().namespace(), found.action() == VolumeAction.KEEP, Boolean::logicalAnd);
         }
         var commands = new DumpCommands(cluster.hints(), pvcs.volumes().store(), sourceName, Optional.empty());
@@ -137,7 +164,7 @@ final class LostVolumes implements VolumeData {
         return new RecoveredData(pvcs.time(), volumes, dumps);
     }
 
-    private RecoveredData.StoredFiles describe(VolumeBackup backup) {
+    private RecoveredData.StoredFiles describe(VolumeBackup backup, String source) {
         VolumeName name = backup.name();
         return new RecoveredData.StoredFiles(
                 backup.time(),
@@ -152,6 +179,6 @@ final class LostVolumes implements VolumeData {
                                 "-n",
                                 name.namespace(),
                                 "--from",
-                                sourceName));
+                                source));
     }
 }

@@ -12,7 +12,6 @@ import dev.jangada.recovery.source.SourceFiles;
 import dev.jangada.recovery.step.StepType;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
-import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.recovery.volumes.VolumeFindings;
 import dev.jangada.repository.Repository;
@@ -99,7 +98,7 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
                     List.of(), 0, List.of(LocalizedMessage.of(RecoveryMessage.VOLUMES_UNREADABLE, problem)), List.of());
         }
         List<String> written = findings.volumes().stream()
-                .filter(volume -> volume.action() == VolumeAction.RESTORE)
+                .filter(volume -> volume.action().isLost())
                 .map(PlannedVolume::host)
                 .distinct()
                 .toList();

@@ -4,6 +4,7 @@ import dev.jangada.concurrent.Interruption;
 import dev.jangada.hosts.procedure.HostScripts;
 import dev.jangada.hosts.procedure.Step;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.VolumeAction;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the backed-up files into the lost volume directories of a host. Its kubelet and all API servers are stopped, so no Pod can start on
@@ -57,7 +59,30 @@ record RestoreVolumes(StepContext context, String host) implements Step {
         if (!failures.isEmpty()) {
             throw failures.getFirst();
         }
+        // The user has given up the volumes that are still incomplete.
+        script().run("discard-incomplete");
+        Stream.of(VolumeAction.NO_BACKUP, VolumeAction.SKIP)
+                .flatMap(action -> context.plan().volumes(host, action).stream())
+                .forEach(this::createEmpty);
         script().run("finish");
+    }
+
+    /** A failure only affects a volume that the report names as not restored, and must not block {@code resume --no-volumes}. */
+    private void createEmpty(PlannedVolume volume) {
+        try {
+            context.volumeData()
+                    .provisionedDirectory(volume)
+                    .ifPresent(directory -> script().run("create", volume.pvc(), directory));
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+            context.waiting()
+                    .listener()
+                    .accept(
+                            LocalizedMessage.of(StepMessage.VOLUME_NOT_CREATED, volume.pvc(), host, problem),
+                            Duration.ZERO);
+        }
     }
 
     @Override

@@ -20,7 +20,7 @@ public record RecoveredData(Instant objects, List<Volume> volumes, List<Dump> du
      * One PVC.
      *
      * @param host the host of its directory; empty if there is none
-     * @param files the backup of its files
+     * @param files the backup of its files; for {@link VolumeAction#NO_BACKUP}, a later one
      */
     public record Volume(String pvc, String host, VolumeAction action, Optional<StoredFiles> files) {}
 

@@ -11,6 +11,9 @@ public interface VolumeData {
     /** The directory of a volume, if it is still missing or empty. */
     Optional<String> lostDirectory(PlannedVolume volume);
 
+    /** The directory of a volume, if a provisioner once created it. Any other may be the mount point of a disk, which only the user can provide. */
+    Optional<String> provisionedDirectory(PlannedVolume volume);
+
     /**
      * Writes the backed-up files into the existing directory of a volume, and compares them. It continues an interrupted write.
      *

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154,SC2317 # functions.sh sets the variables, and "answer" calls a function.
-# Records which volume directories a recovery fills, and empties them again. Arguments: NAMESPACE/PVC; for "begin" also its directory.
+# Records which volume directories a recovery fills, and empties them again. Arguments: NAMESPACE/PVC; for "begin" and "create" also its directory.
 # The record of a PVC has these lines: its state, its directory, what identifies that, and whether the recovery has created it.
 records=$state/volumes
 record=$records/$(echo "${1-}" | tr / _)_
@@ -41,15 +41,21 @@ case $verb in
     ;;
   end) load "$record" && store written "$directory" "$known" "$origin" ;;
   keep) store kept - - - ;;
-  finish)
-    # The user has given up the volumes that are still incomplete.
-    each discard writing
-    save "$state/volumes-finished" </dev/null
+  create)
+    [ -d "$2" ] || {
+      (umask 022 && make_labelled "$2")
+      # As the provisioners do, because the Pod can run as any user.
+      chmod 777 -- "$2"
+      store empty "$2" "$(identity "$2")" created
+    }
     ;;
+  discard-incomplete) each discard writing ;;
+  finish) save "$state/volumes-finished" </dev/null ;;
   use) save "$state/volumes-used" </dev/null ;;
   put-back)
     rm -f "$state/volumes-finished"
     each discard written
+    each discard empty
     ;;
   old-data) each print_written ;;
 esac
