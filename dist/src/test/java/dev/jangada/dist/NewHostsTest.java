@@ -98,15 +98,23 @@ class NewHostsTest {
             var _ = must(
                     station, printed(restored, "jangada setup --address ").replace("ADDRESS", machines.endpoint()));
 
+            assertThat(station.host().run("sh", "-c", recover).stdout())
+                    .containsIgnoringWhitespaces(
+                            "install them before the recovery; this command says how: jangada setup")
+                    .doesNotContain("kubeadm join");
             machines.installDefaults();
+            assertThat(station.host().run("jangada", "status", "--timeout=120s").stdout())
+                    .containsIgnoringWhitespaces("Then recover the cluster: jangada recover run --from backup:latest");
             String refusal = assertRefused(station, recover, first);
             var _ = first.shell("kubeadm reset --force");
             String installation = must(station, printed(refusal, "jangada setup"));
             assertThat(must(station, "jangada backup export --installation /tmp/exported"))
                     .contains("sh /tmp/exported/");
-            assertThat(station.must("grep -rh . /tmp/exported")).contains("serviceSubnet", first.address());
-            assertThat(must(station, printed(installation, "sh /") + " " + NewMachines.PREFLIGHT))
-                    .contains("jangada recover run --from backup:");
+            assertThat(station.must("grep -rh . /tmp/exported"))
+                    .contains("serviceSubnet", first.address(), machines.endpoint() + ":6443");
+            String installed = must(station, printed(installation, "sh /") + " " + NewMachines.PREFLIGHT);
+            String lastBackup =
+                    printed(installed, "jangada recover run --from backup:").replaceFirst(".*backup:(\\w+).*", "$1");
             String report = must(station, recover);
 
             assertThat(report)
@@ -132,6 +140,7 @@ class NewHostsTest {
             assertThat(must(station, printed(report, "jangada setup") + " --yes"))
                     .doesNotContain("recover run");
             runScheduled(station);
+            assertThat(must(station, "jangada backup forget --dry-run")).contains(lastBackup, "recovered etcd");
             JsonNode protection = protection(station);
             assertThat(List.of("objects", "etcd", "host-files", "volumes", "continuous-backup", "schedule"))
                     .allSatisfy(

@@ -7,7 +7,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.change.ChangeCluster;
 import dev.jangada.operations.change.ChangeRequest;
 import dev.jangada.operations.setup.DetectedSettings;
-import dev.jangada.operations.setup.RestoredCluster;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ClusterInstallCommand extends ChangeCommand {
     void afterSuccess(Path inventory) {
         Terminal terminal = jangada.terminal();
         Optional<String> source =
-                RestoredCluster.sourceToRecover(jangada.globals().cluster());
+                AwaitedCluster.sourceToRecover(jangada.globals().cluster());
         if (source.isPresent()) {
             terminal.hint(
                     ClusterMessage.RECOVER_NEXT,

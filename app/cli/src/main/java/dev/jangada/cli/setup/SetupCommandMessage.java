@@ -71,5 +71,6 @@ enum SetupCommandMessage implements Message {
     VERDICT_DONE,
     VERDICT_PARTIAL,
     SEE_STATUS,
-    ASK_NAME
+    ASK_NAME,
+    ASK_LOAD_BALANCER
 }

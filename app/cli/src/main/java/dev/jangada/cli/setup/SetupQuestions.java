@@ -102,6 +102,11 @@ record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun)
         return addresses;
     }
 
+    /** The new address of the load balancer in front of the API servers. */
+    Optional<String> loadBalancer(String address) {
+        return ask(SetupCommandMessage.ASK_LOAD_BALANCER, address);
+    }
+
     /** Whether the user vouches for the programs and copies in restored settings. {@code --yes} does not. */
     boolean trustsSettings() {
         return canAsk() && !isDryRun && Confirmation.answer(terminal, SetupCommandMessage.ASK_TRUST);

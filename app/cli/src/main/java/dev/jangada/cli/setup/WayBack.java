@@ -146,8 +146,14 @@ record WayBack(Jangada jangada, SetupQuestions questions) {
         List<Unusable> unusable = cluster.testHosts(questions);
         Map<String, String> addresses = questions.addresses(
                 unusable.stream().flatMap(found -> found.host().stream()).toList());
+        if (addresses.isEmpty()) {
+            return unusable;
+        }
         cluster.storeAddresses(addresses);
-        return addresses.isEmpty() ? unusable : cluster.testHosts(questions);
+        cluster.loadBalancer()
+                .ifPresent(old ->
+                        questions.loadBalancer(old).ifPresent(address -> cluster.storeAddresses(Map.of(old, address))));
+        return cluster.testHosts(questions);
     }
 
     private void printInstallation(RestoredCluster cluster) {

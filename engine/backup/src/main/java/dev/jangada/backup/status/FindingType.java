@@ -26,6 +26,7 @@ public enum FindingType {
 
     // The API server and the nodes
     API_DOWN(down(API).notifies(Topic.CLUSTER, "api")),
+    AWAITS_RECOVERY(note(API)),
     API_UNKNOWN(degraded(API).unknown()),
     API_LATE(degraded(API).unknown()),
     API_REPLACED(degraded(API).notifies(Topic.CLUSTER, "api")),

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param hasTargets whether notifications have a target or a monitor
  * @param oldestUnsent when the oldest notification was made that a target lacks
  * @param loginNeeded the user whose timer runs only during a login
+ * @param recoverFrom the source from which a cluster with restored settings is still to be recovered
  * @param volumeRuns the status file of scheduled volume backups, if they are enabled
  * @param pendingHooks returns the Pods whose post hook a volume backup has left, for the UID of the cluster if that is known
  * @param copies the copies in the settings
@@ -26,6 +27,7 @@ public record Setup(
         boolean hasTargets,
         Optional<Instant> oldestUnsent,
         Optional<String> loginNeeded,
+        Optional<String> recoverFrom,
         Optional<RunStatusFile> volumeRuns,
         Function<Optional<String>, List<String>> pendingHooks,
         Copies copies,
@@ -43,6 +45,7 @@ public record Setup(
     /** Nothing is set up. */
     public static final Setup NONE = new Setup(
             false,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -129,6 +129,13 @@ final class StatusEvaluator {
                 .ifPresent(why -> add(
                         isDown ? FindingType.API_DOWN : api.isLate() ? FindingType.API_LATE : FindingType.API_UNKNOWN,
                         why));
+        order.setup()
+                .recoverFrom()
+                .filter(_ -> api.down().isPresent())
+                .ifPresent(source -> add(
+                        FindingType.AWAITS_RECOVERY,
+                        order.next().line("jangada", "setup"),
+                        order.next().line("jangada", "recover", "run", "--from", source)));
         boolean isEtcdWell = etcd.filter(
                         known -> known.running() > 0 && known.outsiders().isEmpty())
                 .isPresent();

@@ -85,6 +85,7 @@ enum StatusMessage implements Message {
     API_LATE,
     API_REPLACED,
     API_DOWN_ETCD_UP,
+    AWAITS_RECOVERY,
     ETCD_TWO_CLUSTERS,
     ETCD_OUTSIDER,
     ETCD_FEW_MEMBERS,

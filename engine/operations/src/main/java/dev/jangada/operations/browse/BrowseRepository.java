@@ -16,6 +16,7 @@ import dev.jangada.operations.backup.StoredEtcdData;
 import dev.jangada.operations.installation.Installation;
 import dev.jangada.operations.installation.SavedInstallation;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.operations.workstation.SavedSettings;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -106,7 +107,13 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
         return Installation.write(
                 cluster,
                 new SavedInstallation(cluster, repository, backup),
-                new Installation.Request(directory, Map.of(), command, locale));
+                new Installation.Request(
+                        directory,
+                        AwaitedCluster.of(cluster)
+                                .map(AwaitedCluster::addresses)
+                                .orElse(Map.of()),
+                        command,
+                        locale));
     }
 
     /** The etcd data of a backup or a moment. The caller closes it. */

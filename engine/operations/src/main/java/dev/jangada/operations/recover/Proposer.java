@@ -7,6 +7,8 @@ import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.pki.ClusterPki;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.planner.Choices;
 import dev.jangada.recovery.planner.MemberSummary;
@@ -21,6 +23,7 @@ import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repair.diagnosis.Remedy;
 import dev.jangada.repair.etcd.LeftoverRepair;
+import dev.jangada.repair.hostfiles.BrokenFiles;
 import dev.jangada.repair.procedure.RepairAccess;
 import dev.jangada.repair.procedure.RepairPlan;
 import java.io.IOException;
@@ -64,6 +67,8 @@ final class Proposer {
         Diagnosis found = access.diagnose();
         List<Cause> others = found.causes().stream()
                 .filter(cause -> !(cause.remedy() instanceof Remedy.Recovery))
+                // New hosts have not lost their files, and the plan says how to install them.
+                .filter(cause -> !cause.code().equals(BrokenFiles.RESET) || !AwaitedCluster.isAwaited(cluster))
                 .toList();
         var diagnosis = new Diagnosis(found.observation(), others);
         listener.diagnosed(diagnosis);
@@ -130,6 +135,14 @@ final class Proposer {
         listener.surveyed(MemberSummary.of(survey));
         RecoveryPlan plan =
                 RecoveryPlanner.plan(survey.with(space).with(hosts, pki), choices, id, NewCluster.newToken());
+        if (!plan.isExecutable()
+                && source.isPresent()
+                && AwaitedCluster.isAwaited(cluster)
+                && survey.hosts().stream().allMatch(host -> host.member().isEmpty())) {
+            String setup = cluster.hints().command("jangada", "setup");
+            plan = plan.with(
+                    plan.steps(), List.of(LocalizedMessage.of(RecoveryMessage.INSTALL_FIRST, setup)), List.of());
+        }
         RecoveryPlan compared = sources.snapshots().withComparison(plan, hosts);
         return sources.withVolumes(compared, hosts, request.restoresVolumes());
     }

@@ -27,7 +27,6 @@ import dev.jangada.operations.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
-import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.Settings;
@@ -38,7 +37,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -182,6 +180,16 @@ public final class RestoredCluster {
         }
     }
 
+    /** The IP address of the API server in the kubeconfig, if it is that of no host and has not been changed. */
+    public Optional<String> loadBalancer() {
+        List<Host> hosts = cluster().hosts().require().hosts();
+        return restoredKubeconfig()
+                .map(found -> AddressText.host(found.server()))
+                .filter(server -> AddressText.parse(server).isPresent() && !AddressText.isLoopback(server))
+                .filter(server -> !awaited.addresses().containsValue(server))
+                .filter(server -> hosts.stream().map(Host::address).noneMatch(server::equals));
+    }
+
     private Optional<PortableKubeconfig> restoredKubeconfig() {
         try {
             return PortableKubeconfig.parse(Files.readAllBytes(kubeconfig()));
@@ -233,34 +241,18 @@ public final class RestoredCluster {
                 throw new Problem(ExitCode.USAGE, SetupMessage.NO_NEW_CLUSTER);
             }
             if (other.isEmpty()) {
-                return unreachable(cluster(), last);
+                if (last.filter(procedure -> AwaitedCluster.isSinceRestore(cluster(), procedure)
+                                && procedure.phase().isUnfinished())
+                        .isPresent()) {
+                    return State.RECOVERING;
+                }
+                return AwaitedCluster.isRecovered(cluster()) ? State.RECOVERED : State.AWAY;
             }
             if (mayWrite) {
                 adopt(other.get());
             }
         }
         return last.filter(procedure -> procedure.phase().isUnfinished()).isPresent() ? State.RECOVERING : State.BACK;
-    }
-
-    /** The source from which a cluster with restored settings is still to be recovered. */
-    public static Optional<String> sourceToRecover(Cluster cluster) {
-        return AwaitedCluster.of(cluster)
-                .filter(AwaitedCluster::isRecoverable)
-                .filter(_ -> unreachable(cluster, new ProcedureFinder(cluster).newestLocal()) != State.RECOVERED)
-                .map(AwaitedCluster::source);
-    }
-
-    /** The state of a cluster that does not answer, from the last procedure on this machine. */
-    private static State unreachable(Cluster cluster, Optional<ProcedureProgress<ProcedurePlan>> last) {
-        Instant restored = AwaitedCluster.restoredAt(cluster).orElse(Instant.EPOCH);
-        return last.filter(procedure ->
-                        procedure.lastActivity().filter(restored::isBefore).isPresent())
-                .map(procedure -> switch (procedure.phase().state()) {
-                    case UNFINISHED -> State.RECOVERING;
-                    case DONE -> procedure.plan() instanceof RecoveryPlan ? State.RECOVERED : State.AWAY;
-                    case ABORTED -> State.AWAY;
-                })
-                .orElse(State.AWAY);
     }
 
     private Optional<PortableKubeconfig> ofUser() {
@@ -377,12 +369,13 @@ public final class RestoredCluster {
         Settings settings = cluster().settings();
         var advice = new ArrayList<LocalizedMessage>();
         advice.add(LocalizedMessage.of(SetupMessage.USE_KUBECONFIG, kubeconfig()));
-        awaited.formerRepository()
-                .ifPresent(former -> advice.add(LocalizedMessage.of(
-                        SetupMessage.FORMER_REPOSITORY,
-                        settings.repository().url().orElse(""),
-                        former,
-                        command(List.of("setup", "--copy", "URL")))));
+        awaited.formerRepository().ifPresent(former -> {
+            advice.add(LocalizedMessage.of(
+                    SetupMessage.FORMER_REPOSITORY, settings.repository().url().orElse(""), former));
+            if (settings.copies().isEmpty()) {
+                advice.add(LocalizedMessage.of(SetupMessage.ADD_COPY, command(List.of("setup", "--copy", "URL"))));
+            }
+        });
         awaited.copies().stream()
                 .filter(url ->
                         settings.copies().stream().noneMatch(copy -> copy.url().equals(url)))

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  */
 record RestoredHosts(Cluster cluster, Path file) {
 
-    private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*");
+    /** Not an IPv4 address with a typing error. */
+    private static final Pattern HOST_NAME = Pattern.compile("(?![\\d.]+$|(\\d+\\.){3}\\w+$)[A-Za-z0-9][\\w.-]*");
 
     /** Stores the SSH user and key for all hosts. An inventory of the user is not changed. */
     void storeLogin(Optional<String> user, Optional<Path> key) {
@@ -91,6 +92,7 @@ record RestoredHosts(Cluster cluster, Path file) {
             host.ifPresent(known -> byHost.put(known, address));
             changes.put(host.map(Host::address).orElse(key), address);
         });
+        requireDistinct(all, byHost);
         try {
             if (inventory().isPresent()) {
                 // Kubespray has addresses in many variables, such as ip and loadbalancer_apiserver.
@@ -116,6 +118,17 @@ record RestoredHosts(Cluster cluster, Path file) {
             throw SetupPlan.cannotWrite(file, e);
         }
         return changes;
+    }
+
+    /** Addresses are replaced as text, so two hosts that once had the same one could not be told apart again. */
+    private static void requireDistinct(List<Host> all, Map<Host, String> moved) {
+        moved.forEach((host, address) -> all.stream()
+                .filter(other -> !other.equals(host) && other.port().equals(host.port()))
+                .filter(other -> moved.getOrDefault(other, other.address()).equals(address))
+                .findFirst()
+                .ifPresent(other -> {
+                    throw new Problem(ExitCode.USAGE, SetupMessage.SAME_ADDRESS, host.name(), other.name(), address);
+                }));
     }
 
     private Optional<Path> inventory() {

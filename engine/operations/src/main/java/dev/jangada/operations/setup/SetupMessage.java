@@ -121,5 +121,7 @@ enum SetupMessage implements Message {
     SHEET_STEP_INSTALLER,
     NAME_INVALID,
     NAME_TAKEN,
-    SHEET_ON_MACHINE
+    SHEET_ON_MACHINE,
+    SAME_ADDRESS,
+    ADD_COPY
 }

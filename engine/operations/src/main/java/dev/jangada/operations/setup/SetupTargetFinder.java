@@ -6,6 +6,7 @@ import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.fleet.UserFleet;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.ClusterSettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.SettingsFile;
@@ -121,7 +122,7 @@ final class SetupTargetFinder {
     /** @throws Problem if the kubeconfig leads to no cluster */
     private ClusterEndpoint currentCluster() {
         if (kubeconfig.isEmpty()) {
-            throw new Problem(ExitCode.USAGE, SetupMessage.NO_CLUSTER);
+            throw noCluster();
         }
         return ClusterEndpoint.of(kubeconfig, context, user.environment());
     }
@@ -153,8 +154,19 @@ final class SetupTargetFinder {
         return request.name().orElseGet(this::defaultName);
     }
 
+    private Problem noCluster() {
+        Optional<RepositoryLocation> empty = request.repository()
+                .filter(_ -> request.kubeconfig().isEmpty() && request.context().isEmpty())
+                .map(RepositoryLocation::parse);
+        return new Problem(
+                ExitCode.USAGE,
+                SetupMessage.NO_CLUSTER,
+                empty.isPresent() ? 1 : 0,
+                empty.map(Object::toString).orElse(""));
+    }
+
     private String defaultName() {
-        String current = context.orElseThrow(() -> new Problem(ExitCode.USAGE, SetupMessage.NO_CLUSTER));
+        String current = context.orElseThrow(this::noCluster);
         return SetupTarget.folderName(request.inventory()
                 .flatMap(DetectedSettings::nameOf)
                 .or(() -> DetectedSettings.isInstallerDefault(current)

@@ -73,6 +73,7 @@ final class ExpectedProtection {
                 !targets.all().isEmpty(),
                 targets.outbox(cluster, name, Locale.ENGLISH, clock).flatMap(Outbox::oldestUnsent),
                 userWhoseTimerNeedsLogin(),
+                AwaitedCluster.sourceToRecover(cluster),
                 settings.volumes().enabled()
                         ? Optional.of(RunStatusFile.ofVolumes(cluster.stateFolder(), name))
                         : Optional.empty(),

@@ -2,12 +2,15 @@ package dev.jangada.operations.workstation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.hosts.procedure.ProcedureProgress;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.plan.RecoveryPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,11 +114,36 @@ public record AwaitedCluster(
         });
     }
 
+    /** The source from which a cluster with restored settings is still to be recovered. */
+    public static Optional<String> sourceToRecover(Cluster cluster) {
+        return of(cluster)
+                .filter(awaited -> awaited.isRecoverable() && !isRecovered(cluster))
+                .map(AwaitedCluster::source);
+    }
+
+    /** Whether a recovery from this machine has succeeded since the settings were restored. */
+    public static boolean isRecovered(Cluster cluster) {
+        return new ProcedureFinder(cluster)
+                .newestLocal()
+                .filter(last -> last.plan() instanceof RecoveryPlan && last.phase() == ProcedureProgress.Phase.DONE)
+                .filter(last -> isSinceRestore(cluster, last))
+                .isPresent();
+    }
+
+    /** Whether a procedure has run since the settings were restored. */
+    public static boolean isSinceRestore(Cluster cluster, ProcedureProgress<?> procedure) {
+        return procedure
+                .lastActivity()
+                .filter(restoredAt(cluster).orElse(Instant.EPOCH)::isBefore)
+                .isPresent();
+    }
+
     /** This note after more addresses have changed. */
     public AwaitedCluster withAddresses(Map<String, String> changes) {
         var all = new HashMap<>(changes);
-        addresses.forEach(
-                (first, last) -> all.put(first, changes.getOrDefault(first, changes.getOrDefault(last, last))));
+        // Only the addresses of the backup are keys, not those that the user has corrected since.
+        all.keySet().removeAll(addresses.values());
+        addresses.forEach((first, last) -> all.put(first, changes.getOrDefault(last, last)));
         return new AwaitedCluster(uid, source, isRecoverable, formerRepository, copies, keys, all);
     }
 

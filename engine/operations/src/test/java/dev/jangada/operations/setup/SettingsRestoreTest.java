@@ -415,8 +415,13 @@ final class SettingsRestoreTest {
         RestoredCluster cluster = RestoredCluster.find(shell(), request()).orElseThrow();
 
         cluster.storeAddresses(Map.of("node1", "10.9.0.7", "10.0.0.100", "10.9.0.100"));
-        cluster.storeAddresses(Map.of("node1", "10.9.0.1"));
+        assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node2", "10.9.0.7")))
+                .hasMessageContaining("node2 and node1 would both have 10.9.0.7");
+        cluster.storeAddresses(Map.of("node1", "10.0.0.11", "node2", "10.9.0.1"));
+        cluster.storeAddresses(Map.of("node1", "10.9.0.1", "node2", "10.0.0.11"));
 
+        assertThat(cluster.awaited().addresses())
+                .isEqualTo(Map.of("10.0.0.1", "10.9.0.1", "10.0.0.11", "10.0.0.11", "10.0.0.100", "10.9.0.100"));
         var hosts = shell().withHosts(new HostOverrides(settings.cluster().inventory(), Map.of()))
                 .hosts()
                 .require();
@@ -440,6 +445,8 @@ final class SettingsRestoreTest {
                 .hasMessageContaining("without a port");
         assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node1", "-oProxyCommand")))
                 .hasMessageContaining("expected an IP address");
+        assertThatThrownBy(() -> cluster.storeAddresses(Map.of("node1", "10.9.0.1O")))
+                .hasMessageContaining("expected an IP address");
         cluster.storeAddresses(Map.of("node1", "10.9.0.1", "api.test", "api.new.test"));
 
         Path file = folder().resolve("jangada.yaml");
@@ -456,7 +463,7 @@ final class SettingsRestoreTest {
         }
         var _ = restore(_ -> {});
         Cluster cluster = RestoredCluster.find(shell(), request()).orElseThrow().cluster();
-        assertThat(RestoredCluster.sourceToRecover(cluster)).contains("backup:latest");
+        assertThat(AwaitedCluster.sourceToRecover(cluster)).contains("backup:latest");
 
         ProcedureStore<ProcedurePlan> store = Procedures.store(cluster);
         JournalFolder journal = store.create();
@@ -484,7 +491,7 @@ final class SettingsRestoreTest {
                 journal);
         Files.writeString(journal.journal(), "{\"time\":\"%s\",\"event\":\"done\"}\n".formatted(Instant.now()));
 
-        assertThat(RestoredCluster.sourceToRecover(cluster)).isEmpty();
+        assertThat(AwaitedCluster.sourceToRecover(cluster)).isEmpty();
     }
 
     @Test

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** Finds the hosts on which a program fails because a file was deleted or broken, and those that {@code kubeadm reset} has emptied. */
 public final class BrokenFiles implements Detector {
     static final String BROKEN = "host-files-broken";
-    static final String RESET = "host-reset";
+    /** The code of the cause that a host has no files of Kubernetes. */
+    public static final String RESET = "host-reset";
 
     private static final int MAX_LISTED_FILES = 5;
     private static final int MAX_DIFF_LINES = 12;
