@@ -44,6 +44,11 @@ final class FakeVolumeData implements VolumeData {
     }
 
     @Override
+    public Optional<String> provisionedDirectory(PlannedVolume volume) {
+        return Optional.ofNullable(directories.get(volume.pvc())).map(Path::toString);
+    }
+
+    @Override
     public void write(PlannedVolume volume, Consumer<LocalizedMessage> progress) {
         written.add(volume.pvc());
         boolean fails = failing.contains(volume.pvc());

@@ -262,7 +262,9 @@ class InterruptedStepsTest {
 
         runUntil(StepType.START_ETCD, plan.withoutVolumes(), of);
 
-        assertThat(volume("shop/db")).doesNotExist();
+        assertThat(volume("shop/db"))
+                .as("the kubelet does not create the directory of a local volume")
+                .isEmptyDirectory();
         assertThat(volume("shop/web.v2").resolve("sub/file")).hasContent("whole");
     }
 
