@@ -457,6 +457,21 @@ final class SettingsRestoreTest {
     }
 
     @Test
+    void theAddressOfALoadBalancerIsAskedForUntilItHasChanged() throws IOException {
+        Files.writeString(old.resolve("kubeconfig"), KUBECONFIG.replace("api.test", "10.0.0.100"));
+        try (StoredNights nights = nights("/lost/nas")) {
+            backUp(nights);
+        }
+        var _ = restore(SettingsRestore::trust);
+        RestoredCluster cluster = RestoredCluster.find(shell(), request()).orElseThrow();
+        assertThat(cluster.loadBalancer()).contains("10.0.0.100");
+
+        cluster.storeAddresses(Map.of("10.0.0.100", "10.9.0.100"));
+
+        assertThat(cluster.loadBalancer()).isEmpty();
+    }
+
+    @Test
     void aRecoveryIsNotProposedAgainAfterItHasSucceeded() throws IOException {
         try (StoredNights nights = nights("/lost/nas")) {
             backUp(nights);
