@@ -102,7 +102,9 @@ class RepairRepositoryTest {
             assertThat(new Backups(cached).list(Optional.empty())).hasSize(1);
             flip(root.resolve("snapshots/" + backup.id()));
 
-            assertThat(RepairRepository.run(cluster, cached, false).isWhole()).isTrue();
+            RepairRepository.Result result = RepairRepository.run(cluster, cached, false);
+            assertThat(result.putBack()).isOne();
+            assertThat(result.isWhole()).isTrue();
         }
 
         assertThat(isIntact()).isTrue();
