@@ -48,6 +48,15 @@ rules:
   resources: ["pods/exec"]
   verbs: ["create"]
 {{- end }}
+{{- if and (kindIs "map" $settings.drill) (has (lower (toString $settings.drill.workloads)) $on) }}
+# Drills start workloads in temporary namespaces.
+- apiGroups: [""]
+  resources: ["namespaces"]
+  verbs: ["create", "patch", "delete"]
+- apiGroups: ["", "networking.k8s.io"]
+  resources: ["secrets", "configmaps", "networkpolicies", "pods/exec"]
+  verbs: ["create"]
+{{- end }}
 {{- end }}
 {{- end }}
 ---

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param etcdBinary the etcd program on this machine; empty to find one
  * @param apiServerBinary the same for kube-apiserver
  * @param check the user's program with its arguments; empty for none
- * @param timeout the limit for a drill, including that program
+ * @param workloads whether drills also start the data of workloads, in the running cluster
+ * @param timeout the limit for a drill, including that program; the workloads have the same time again
  */
 public record DrillSettings(
         boolean enabled,
@@ -26,6 +27,7 @@ public record DrillSettings(
         Optional<Path> etcdBinary,
         Optional<Path> apiServerBinary,
         List<String> check,
+        boolean workloads,
         Duration timeout) {
 
     public DrillSettings {

@@ -253,6 +253,7 @@ final class SettingValues {
                 path(DRILL_ETCD_BINARY),
                 path(DRILL_API_SERVER_BINARY),
                 list(DRILL_CHECK),
+                Boolean.TRUE.equals(value(DRILL_WORKLOADS)),
                 span(DRILL_TIMEOUT));
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A kubeadm cluster with one control plane node, in which Pods run on every node and have real volumes. The default storage class is
  * {@code local-path}; {@code local-volume} makes {@code local} instead of {@code hostPath} volumes, and {@code local-pattern} names directories after the label {@code app}. Needs root.
  *
- * <p>Pods have no network, so the provisioners run as systemd services on {@code node1}.
+ * <p>Pods have no network without {@link PodNetwork}, so the provisioners run as systemd services on {@code node1}.
  */
 public final class VolumeLab implements AutoCloseable {
 
@@ -176,12 +176,12 @@ public final class VolumeLab implements AutoCloseable {
         });
     }
 
-    private void importImage(String part) {
+    void importImage(String part) {
         String archive = cluster.share(part);
         cluster.all(host -> host.shell("ctr --namespace k8s.io images import --local " + archive));
     }
 
-    private void startService(String part, String... arguments) {
+    void startService(String part, String... arguments) {
         SystemdHost host = cluster.host("node1");
         host.write("/etc/systemd/system/" + part + ".service", """
                 [Unit]

@@ -17,6 +17,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.PassphraseCommand;
 import dev.jangada.operations.drill.DrillOptions;
 import dev.jangada.operations.drill.RunDrill;
+import dev.jangada.operations.drill.WorkloadChoice;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -74,6 +76,9 @@ public final class DrillCommand implements Callable<Integer> {
     @Option(names = "--check", paramLabel = "COMMAND", descriptionKey = "drill.check")
     @Nullable
     private String check;
+
+    @Option(names = "--workloads", paramLabel = "NAME", split = ",", descriptionKey = "drill.workloads")
+    private List<String> workloads = new ArrayList<>();
 
     @Option(names = KEEP, paramLabel = "DURATION", descriptionKey = "drill.keep")
     @Nullable
@@ -130,10 +135,21 @@ public final class DrillCommand implements Callable<Integer> {
                 file(ETCD_BINARY, etcdBinary).or(settings::etcdBinary),
                 file(API_SERVER_BINARY, apiServerBinary).or(settings::apiServerBinary),
                 check == null ? settings.check() : words(check),
+                workloads(settings, extraTime),
                 settings.timeout(),
                 extraTime,
                 !noEvidence,
                 upgrade.target());
+    }
+
+    /** The setting applies only to a plain drill of the latest backup. */
+    private WorkloadChoice workloads(DrillSettings settings, Duration extraTime) {
+        if (!workloads.isEmpty()) {
+            return WorkloadChoice.parse(workloads);
+        }
+        return extraTime.isZero() && upgrade.target().isEmpty()
+                ? DrillOptions.of(backup(), settings).workloads()
+                : WorkloadChoice.NONE;
     }
 
     /** As for the other {@code backup} commands, an ID needs no prefix. */

@@ -46,6 +46,14 @@ public final class DrillJson {
                 .forEach(step -> steps.addObject()
                         .put("step", step.name().code())
                         .put("seconds", step.took().toMillis() / 1000.0));
+        drill.workloads().forEach(workload -> {
+            ObjectNode one = json.withArrayProperty("workloads")
+                    .addObject()
+                    .put("name", workload.name())
+                    .put("state", workload.state().code());
+            workload.restore().ifPresent(took -> one.put("restoreSeconds", took.toMillis() / 1000.0));
+            workload.rows().ifPresent(rows -> one.put("rows", rows));
+        });
         evidence.ifPresent(entry -> json.set("evidence", EvidenceFormat.json(entry)));
         return json;
     }

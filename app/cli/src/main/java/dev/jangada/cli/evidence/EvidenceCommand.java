@@ -158,6 +158,8 @@ public final class EvidenceCommand implements Callable<Integer> {
                         .put("from", gap.from().toString())
                         .put("to", gap.to().toString())
                         .put("seconds", gap.length().toSeconds()));
+        report.workloads()
+                .forEach(workload -> json.withArrayProperty("workloads").add(workload.json()));
         report.lastVerified().ifPresent(entry -> json.set("lastVerified", EvidenceFormat.json(entry)));
         report.lastRestored().ifPresent(entry -> json.set("lastRestored", EvidenceFormat.json(entry)));
         report.lastRehearsed().ifPresent(entry -> json.set("lastRehearsed", EvidenceFormat.json(entry)));

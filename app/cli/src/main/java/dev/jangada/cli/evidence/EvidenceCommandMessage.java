@@ -47,6 +47,7 @@ public enum EvidenceCommandMessage implements Message {
     VERDICT_PASSED,
     VERDICT_NOT_RUN,
     DRILLS,
+    WORKLOADS,
     HEAD_REPORT,
     DRILL_OR_MONTH,
     NO_SUCH_DRILL,

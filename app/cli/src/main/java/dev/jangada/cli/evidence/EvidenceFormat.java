@@ -3,11 +3,15 @@ package dev.jangada.cli.evidence;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Evidence as text in the user's language, and as JSON. */
 public final class EvidenceFormat {
@@ -58,5 +62,20 @@ public final class EvidenceFormat {
                 .put("verdict", entry.verdict().word())
                 .put("by", entry.by().toString())
                 .put("tool", entry.tool());
+    }
+
+    /** The cells of a workload, for {@link WorkloadRecord#columns}. */
+    public static List<String> cells(Terminal terminal, WorkloadRecord workload) {
+        Optional<WorkloadRecord.Start> start = workload.lastStart();
+        return List.of(
+                Terminal.printable(workload.name()),
+                terminal.text(workload.state().title()),
+                start.map(known -> TimeFormat.text(known.time())).orElse("-"),
+                start.map(known -> took(terminal, known.restore())).orElse("-"),
+                start.stream()
+                        .flatMapToLong(known -> known.rows().stream())
+                        .mapToObj(Long::toString)
+                        .findFirst()
+                        .orElse("-"));
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.cli.evidence;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
@@ -77,6 +78,14 @@ final class EvidenceReportText {
                         .toList());
         failures();
         drills();
+        if (!report.workloads().isEmpty()) {
+            heading(2, terminal.text(EvidenceCommandMessage.WORKLOADS));
+            print(
+                    WorkloadRecord.columns().stream().map(terminal::text).toList(),
+                    report.workloads().stream()
+                            .map(workload -> EvidenceFormat.cells(terminal, workload))
+                            .toList());
+        }
 
         report.maxAge().ifPresent(age -> {
             heading(2, terminal.text(EvidenceCommandMessage.GAPS, age.toHours()));
@@ -193,7 +202,10 @@ final class EvidenceReportText {
             terminal.say(EvidenceCommandMessage.NOTHING);
             return;
         }
-        List<String> head = names.stream().map(terminal::text).toList();
+        print(names.stream().map(terminal::text).toList(), rows);
+    }
+
+    private void print(List<String> head, List<List<String>> rows) {
         if (!markdown) {
             var table = new TextTable(head.size());
             table.row(head.stream()

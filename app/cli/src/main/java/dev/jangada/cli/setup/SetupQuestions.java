@@ -81,6 +81,13 @@ record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun)
     }
 
     @Override
+    public Optional<Boolean> startsWorkloads() {
+        return canAsk()
+                ? Optional.of(Confirmation.answer(terminal, SetupCommandMessage.ASK_WORKLOADS))
+                : Optional.empty();
+    }
+
+    @Override
     public void onProgress(LocalizedMessage step) {
         terminal.progress(terminal.text(step));
     }

@@ -82,6 +82,7 @@ public enum StatusCommandMessage implements Message {
     NEXT_STEP,
     STEP_OF_PLATFORM,
     HOLD_COLUMNS,
+    MORE_WORKLOADS,
     LACKS_PARTS,
     VERDICT_OK_PAUSED
 }

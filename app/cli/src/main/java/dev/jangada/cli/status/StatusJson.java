@@ -183,6 +183,8 @@ final class StatusJson {
         drills.last().ifPresent(drill -> json.set("last", drill(drill)));
         drills.lastPassed().ifPresent(drill -> json.set("lastPassed", drill(drill)));
         drills.failed().ifPresent(failure -> json.set("failed", drill(failure.drill())));
+        drills.workloads()
+                .forEach(workload -> json.withArrayProperty("workloads").add(workload.json()));
         return json;
     }
 

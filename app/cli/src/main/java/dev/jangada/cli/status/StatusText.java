@@ -1,6 +1,7 @@
 package dev.jangada.cli.status;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.moment.Moments;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 
 /** A status as text: the overall status, the causes and findings, and then the facts. */
 public final class StatusText {
+
+    private static final int MAX_WORKLOADS = 20;
     private final Terminal terminal;
     private final UnaryOperator<String> withOptions;
     private final int labelWidth;
@@ -85,6 +88,7 @@ public final class StatusText {
         found.wal().ifPresent(wal -> row(StatusCommandMessage.WAL, wal(wal, status.at())));
         protection(status, command);
         status.backups().ifPresent(backups -> holds(backups.holds()));
+        status.backups().ifPresent(backups -> workloads(backups.drills().workloads(), command));
         status.etcd().ifPresent(etcd -> table(new EtcdText(terminal).table(etcd)));
         status.hosts().ifPresent(hosts -> table(new HostText(terminal).table(hosts, status.findings())));
     }
@@ -162,6 +166,26 @@ public final class StatusText {
 
     /** @param isOfPlatform whether the platform limits the layer, so that the text may not be an instruction */
     private record Step(String text, boolean isOfPlatform) {}
+
+    private void workloads(List<WorkloadRecord> workloads, Function<String[], String> command) {
+        if (workloads.isEmpty()) {
+            return;
+        }
+        var table = new TextTable(WorkloadRecord.columns().size(), 2);
+        table.row(WorkloadRecord.columns().stream()
+                .map(title -> terminal.text(title).toUpperCase(terminal.locale()))
+                .toList());
+        workloads.stream()
+                .limit(MAX_WORKLOADS)
+                .forEach(workload -> table.row(EvidenceFormat.cells(terminal, workload)));
+        table(table.lines());
+        if (workloads.size() > MAX_WORKLOADS) {
+            terminal.say(
+                    StatusCommandMessage.MORE_WORKLOADS,
+                    workloads.size() - MAX_WORKLOADS,
+                    command.apply(new String[] {"jangada", "backup", "evidence"}));
+        }
+    }
 
     /** Those that need attention are findings too, with their next step. */
     private void holds(List<Hold> holds) {

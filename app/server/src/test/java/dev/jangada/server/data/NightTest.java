@@ -76,7 +76,8 @@ class NightTest {
                 "test",
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private static List<Night> nights(List<ListedBackup> backups, List<EvidenceEntry> evidence, int keepDaily) {

@@ -6,6 +6,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrillRecord.Check;
 import dev.jangada.backup.evidence.DrillRecord.State;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +53,7 @@ class DrillsInBrowserTest {
             assertThat(tab.heading()).contains("failed the drill");
             assertThat(tab.text())
                     .as("a drill needs a host, or its two programs")
+                    .contains("Data last started", "shop/db.statefulset", "1,250,300", "only started")
                     .doesNotContain("jangada backup drill");
             Looks.inBothLanguages(tab, server.address() + "/drills?", "drills");
             tab.click("Open the report");
@@ -97,7 +100,23 @@ class DrillsInBrowserTest {
                                             "workloads", "Controllers and workloads.", "Controladores e workloads."))),
                     List.of(new DrillRecord.Step(
                             new Remark("start-etcd", "Starting etcd", "Iniciando o etcd"), Duration.ofMillis(1500))),
-                    Map.of());
+                    Map.of(),
+                    List.of(
+                            new DrilledWorkload(
+                                    "shop/db.statefulset",
+                                    DrilledWorkload.State.PASSED,
+                                    Optional.of(Duration.ofSeconds(95)),
+                                    OptionalLong.of(1_250_300)),
+                            new DrilledWorkload(
+                                    "shop/cache.deployment",
+                                    DrilledWorkload.State.STARTED,
+                                    Optional.of(Duration.ofSeconds(4)),
+                                    OptionalLong.empty()),
+                            new DrilledWorkload(
+                                    "wiki/wiki.deployment",
+                                    DrilledWorkload.State.FAILED,
+                                    Optional.empty(),
+                                    OptionalLong.empty())));
             var evidence = Evidence.of(
                     Evidence.Kind.DRILL,
                     backup,

@@ -168,6 +168,7 @@ public enum Setting implements Message {
     DRILL_ETCD_BINARY("drill.etcdBinary", ValueType.PATH, "/opt/kubernetes/etcd"),
     DRILL_API_SERVER_BINARY("drill.apiServerBinary", ValueType.PATH, "/opt/kubernetes/kube-apiserver"),
     DRILL_CHECK("drill.check", ValueType.COMMAND, "[kubectl, get, secret, database, -n, shop]"),
+    DRILL_WORKLOADS("drill.workloads", ValueType.SWITCH, "true", "never"),
     DRILL_TIMEOUT("drill.timeout", ValueType.TIME_SPAN, "1h", "30min"),
 
     METRICS("metrics", ValueType.SECTION),

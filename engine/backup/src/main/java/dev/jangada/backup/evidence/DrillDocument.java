@@ -14,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,9 +61,10 @@ final class DrillDocument {
     /**
      * Reads the file.
      *
+     * @param workloads from the tags of its snapshot
      * @throws IOException if the file is damaged or has a newer format; the message names the cause
      */
-    static DrillRecord read(byte[] bytes) throws IOException {
+    static DrillRecord read(byte[] bytes, List<DrilledWorkload> workloads) throws IOException {
         JsonNode json = JSON.readTree(bytes);
         int format = json.path("formatVersion").asInt(0);
         if (format != FORMAT) {
@@ -81,7 +83,8 @@ final class DrillDocument {
                             .propertyStream()
                             .collect(Collectors.toMap(
                                     Map.Entry::getKey,
-                                    number -> number.getValue().asLong())));
+                                    number -> number.getValue().asLong())),
+                    workloads);
         } catch (DateTimeException e) {
             throw new IOException(e);
         }

@@ -3,6 +3,7 @@ package dev.jangada.backup.evidence;
 import dev.jangada.backup.evidence.DrillRecord.Verdict;
 import dev.jangada.backup.format.Backup;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -109,7 +110,32 @@ public record DrillHistory(List<EvidenceEntry> drills) {
     private Stream<EvidenceEntry> clearing(EvidenceEntry failure) {
         return drills.stream()
                 .filter(drill -> !drill.isOfObjects() || failure.isOfObjects())
-                .filter(drill -> drill.good() && canClear(drill.userCheck().isPresent(), failure));
+                .filter(drill -> drill.good() && canClear(drill.userCheck().isPresent(), failure))
+                .filter(drill -> failedWorkloads(failure).allMatch(name -> hasEnded(failure, name, drill)));
+    }
+
+    /** The names of the workloads that failed in a drill. Only a drill that starts them can clear that failure. */
+    public static Stream<String> failedWorkloads(EvidenceEntry drill) {
+        return drill.workloads().stream()
+                .filter(each -> each.state() == DrilledWorkload.State.FAILED)
+                .map(DrilledWorkload::name);
+    }
+
+    /** Whether a workload has started or gone since its failure, by the time of a drill. Workloads take turns, so any drill can show that. */
+    private boolean hasEnded(EvidenceEntry failure, String workload, EvidenceEntry until) {
+        Comparator<EvidenceEntry> order = Comparator.comparing(
+                        (EvidenceEntry drill) -> drill.about().time())
+                .thenComparing(EvidenceEntry::begun);
+        return drills.stream()
+                .filter(drill -> order.compare(drill, failure) > 0 && order.compare(drill, until) <= 0)
+                .flatMap(drill -> drill.workloads().stream())
+                .anyMatch(result -> result.name().equals(workload)
+                        && (result.hasStarted() || result.state() == DrilledWorkload.State.GONE));
+    }
+
+    /** The workloads that drills still take, with failures first, and then by name. */
+    public List<WorkloadRecord> workloads() {
+        return WorkloadRecord.of(drills);
     }
 
     /** Newest first. */

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param checks the results, in the order of the checks
  * @param steps how long each step took
  * @param numbers what was counted, by name in English
+ * @param workloads the workloads that it took; the checks have the details
  */
 public record DrillRecord(
         String source,
@@ -27,12 +28,14 @@ public record DrillRecord(
         Optional<Remark> notRun,
         List<Check> checks,
         List<Step> steps,
-        Map<String, Long> numbers) {
+        Map<String, Long> numbers,
+        List<DrilledWorkload> workloads) {
 
     public DrillRecord {
         checks = List.copyOf(checks);
         steps = List.copyOf(steps);
         numbers = Map.copyOf(numbers);
+        workloads = List.copyOf(workloads);
     }
 
     /**

@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param userCheck the result of the user's check, for a drill that ran one
  * @param isOfObjects whether it is a drill that only restored objects
  * @param pinnedUntil the end of a pin that has one
+ * @param workloads the workloads that a drill took
  */
 public record EvidenceEntry(
         Id id,
@@ -45,7 +46,8 @@ public record EvidenceEntry(
         String tool,
         Optional<Verdict> userCheck,
         boolean isOfObjects,
-        Optional<Instant> pinnedUntil) {
+        Optional<Instant> pinnedUntil,
+        List<DrilledWorkload> workloads) {
 
     /** The tag of a drill of objects. */
     static final String OF_OBJECTS = "drill=objects";
@@ -99,7 +101,10 @@ public record EvidenceEntry(
                     snapshot.program(),
                     Verdict.of(tags.getOrDefault(USER_CHECK, "")),
                     snapshot.tags().contains(OF_OBJECTS),
-                    Optional.ofNullable(tags.get(PINNED_UNTIL)).map(Instant::parse)));
+                    Optional.ofNullable(tags.get(PINNED_UNTIL)).map(Instant::parse),
+                    snapshot.tags().stream()
+                            .flatMap(tag -> DrilledWorkload.ofTag(tag).stream())
+                            .toList()));
         } catch (DateTimeException | IllegalArgumentException notOurs) {
             // Tags of another program, or of a newer version.
             return Optional.empty();

@@ -4,5 +4,14 @@ import dev.jangada.problem.Message;
 
 enum EvidenceMessage implements Message {
     BAD_EVIDENCE,
-    DRILL_REPORT_LOST
+    DRILL_REPORT_LOST,
+    WORKLOAD_PASSED,
+    WORKLOAD_STARTED,
+    WORKLOAD_FAILED,
+    WORKLOAD_NOT_CHECKED,
+    COLUMN_WORKLOAD,
+    COLUMN_DRILL,
+    COLUMN_STARTED,
+    COLUMN_RESTORE,
+    COLUMN_ROWS
 }

@@ -63,7 +63,7 @@ public final class EvidenceStore {
      * @throws Problem if it cannot be stored
      */
     public Stored add(Evidence evidence, DrillRecord drill) {
-        return add(evidence, Optional.of(drill), drill.userCheck(), scope(drill.isOfObjects()));
+        return add(evidence, Optional.of(drill), drill.userCheck(), scope(drill.isOfObjects(), drill.workloads()));
     }
 
     /**
@@ -88,7 +88,7 @@ public final class EvidenceStore {
                 Optional.empty(),
                 damaged.userCheck(),
                 Stream.of(
-                                scope(damaged.isOfObjects()),
+                                scope(damaged.isOfObjects(), damaged.workloads()),
                                 CopyState.ownTags(snapshot),
                                 EvidenceEntry.pinTags(damaged.pinnedUntil()))
                         .flatMap(List::stream)
@@ -105,8 +105,11 @@ public final class EvidenceStore {
         return add(evidence, Optional.empty(), Optional.empty(), EvidenceEntry.pinTags(until));
     }
 
-    private static List<String> scope(boolean isOfObjects) {
-        return isOfObjects ? List.of(EvidenceEntry.OF_OBJECTS) : List.of();
+    private static List<String> scope(boolean isOfObjects, List<DrilledWorkload> workloads) {
+        return Stream.concat(
+                        Stream.of(EvidenceEntry.OF_OBJECTS).filter(_ -> isOfObjects),
+                        workloads.stream().map(DrilledWorkload::tag))
+                .toList();
     }
 
     private Stored add(
@@ -195,7 +198,7 @@ public final class EvidenceStore {
                     drill.id().brief());
         }
         try (InputStream file = files.read(DRILL_FILE)) {
-            return DrillDocument.read(file.readNBytes(MAX_DRILL_BYTES));
+            return DrillDocument.read(file.readNBytes(MAX_DRILL_BYTES), drill.workloads());
         } catch (IOException e) {
             throw damaged(drill, e);
         }

@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
  * @param lastVerified the newest good verification before {@code until}, even in an earlier month
  * @param lastRestored the newest good restore before {@code until}, even in an earlier month
  * @param lastRehearsed the newest good test restore or drill before {@code until}, even in an earlier month
+ * @param workloads what the drills before {@code until} say about each workload
  */
 public record MonthReport(
         String cluster,
@@ -46,7 +47,8 @@ public record MonthReport(
         List<Gap> gaps,
         Optional<EvidenceEntry> lastVerified,
         Optional<EvidenceEntry> lastRestored,
-        Optional<EvidenceEntry> lastRehearsed) {
+        Optional<EvidenceEntry> lastRehearsed,
+        List<WorkloadRecord> workloads) {
 
     /**
      * A backup in the report.
@@ -148,7 +150,8 @@ public record MonthReport(
                         .orElse(List.of()),
                 upTo.lastGood(Kind.VERIFY, cluster),
                 upTo.lastGood(Kind.RESTORE, cluster),
-                upTo.lastGoodTest(cluster));
+                upTo.lastGoodTest(cluster),
+                DrillHistory.of(upTo).workloads());
     }
 
     private static boolean isIn(Instant time, Instant begin, Instant until) {

@@ -2,6 +2,7 @@ package dev.jangada.backup.incident;
 
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -45,9 +46,10 @@ final class RoutineObjects {
 
     private RoutineObjects() {}
 
-    /** Whether it is an Event, a Lease or the like, which no restore creates. */
+    /** Whether it is an Event, a Lease or the like, or belongs to a drill, so that no restore creates it. */
     static boolean isTransient(ObjectName object) {
-        return TRANSIENT.contains(object.resource());
+        return TRANSIENT.contains(object.resource())
+                || DrillNamespaces.includes(object.isNamespace() ? object.name() : object.namespace());
     }
 
     /** Whether the control plane creates it in every namespace. */

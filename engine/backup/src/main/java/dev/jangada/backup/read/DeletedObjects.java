@@ -11,6 +11,7 @@ import dev.jangada.kube.model.ObjectSink;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.problem.Problem;
 import java.util.Arrays;
@@ -134,7 +135,7 @@ public final class DeletedObjects {
                         .filter(now -> !isNamespace || !isBeingDeleted(now))
                         .isPresent();
                 if (!remains
-                        && !(isNamespace ? isBeingDeleted(object) : isManaged(object))
+                        && !(isNamespace ? isLeaving(object) : isManaged(object))
                         && (isKindGone || after.wouldHold(kind.groupKind(), object.namespace(), object.name()))) {
                     found.accept(object);
                 }
@@ -164,6 +165,11 @@ public final class DeletedObjects {
                 || tree.path("spec").has("claimRef")
                 || tree.path("type").asText().equals("helm.sh/release.v1")
                 || SANITIZER.derivedReason(object).isPresent();
+    }
+
+    /** Whether it is no loss if a namespace is gone later: it is being deleted, or belongs to a drill. */
+    public static boolean isLeaving(KubeObject namespace) {
+        return isBeingDeleted(namespace) || DrillNamespaces.includes(namespace.name());
     }
 
     public static boolean isBeingDeleted(KubeObject object) {

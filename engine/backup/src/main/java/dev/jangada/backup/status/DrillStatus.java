@@ -3,6 +3,7 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.Problem;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param failed the newest failure, unless that backup or a newer one has passed
  * @param olderFailed the newest failure of a backup that still exists, and is older than one that has passed
  * @param notRun the newest drill, if it could not run
+ * @param workloads when the data of each workload last started
  */
 public record DrillStatus(
         Optional<Duration> maxAge,
@@ -30,7 +32,8 @@ public record DrillStatus(
         Optional<EvidenceEntry> lastPassed,
         Optional<Outcome> failed,
         Optional<Outcome> olderFailed,
-        Optional<Outcome> notRun) {
+        Optional<Outcome> notRun,
+        List<WorkloadRecord> workloads) {
 
     static final DrillStatus NONE = new DrillStatus(
             Optional.empty(),
@@ -39,7 +42,8 @@ public record DrillStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     /**
      * A drill that did not pass.
@@ -73,7 +77,8 @@ public record DrillStatus(
                         .filter(drill -> backups.stream().anyMatch(drill.about()::isSameBackup))
                         .findFirst()
                         .map(drill -> Outcome.read(store, drill)),
-                history.notRun().map(drill -> Outcome.read(store, drill)));
+                history.notRun().map(drill -> Outcome.read(store, drill)),
+                history.workloads());
     }
 
     /** Whether drills are scheduled, or one was ever tried. */

@@ -169,7 +169,7 @@ final class MissingObjectsCheck {
             var _ = cluster.read(
                     kind, selection, live -> isTerminating.put(live.name(), DeletedObjects.isBeingDeleted(live)));
             var _ = stored.read(kind, selection, before -> {
-                if (!DeletedObjects.isBeingDeleted(before)) {
+                if (!DeletedObjects.isLeaving(before)) {
                     addNamespace(before.name(), isTerminating.get(before.name()));
                 }
             });

@@ -65,7 +65,8 @@ class MonthReportTest {
                 "jangada",
                 Optional.empty(),
                 false,
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
     }
 
     @Test

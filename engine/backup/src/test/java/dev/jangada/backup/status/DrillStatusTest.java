@@ -228,7 +228,8 @@ class DrillStatusTest {
                 List.of(new Check(check, verdict == Verdict.FAILED ? State.FAILED : State.PASSED, REASON)),
                 List.of(new DrillRecord.Step(
                         new Remark("start-etcd", "Starting etcd", "Iniciando o etcd"), Duration.ofMillis(1500))),
-                Map.of("objects", 15_302L));
+                Map.of("objects", 15_302L),
+                List.of());
     }
 
     private Backup backup(int daysAgo) {

@@ -24,7 +24,7 @@ public enum Check {
     CERTIFICATES("certificates"),
     /** A recovery of the control plane, which a drill of objects does not test. Only such a drill has this statement. */
     CONTROL_PLANE("control-plane"),
-    /** Controllers and workloads, which a drill never starts. */
+    /** Controllers, which a drill never starts, and the workloads whose data the caller starts. */
     WORKLOADS("workloads"),
     /** A sample of volume data can be read. The caller adds this result. */
     VOLUMES("volumes"),

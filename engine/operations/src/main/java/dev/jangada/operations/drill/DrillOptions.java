@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param etcdBinary a file on this machine; empty for the program that the cluster runs
  * @param apiServerBinary the same for kube-apiserver
  * @param check the user's program with its arguments; empty for none
- * @param timeout the limit for the drill, including that program
+ * @param workloads those whose data is started in the running cluster
+ * @param timeout the limit for the drill, including that program; the workloads have the same time again
  * @param extraTime how long the control plane may be used after the drill
  * @param storeEvidence whether the report is stored in the repository
  * @param upgrade the upgrade to rehearse after the drill, which has the same timeout again
@@ -27,6 +28,7 @@ public record DrillOptions(
         Optional<Path> etcdBinary,
         Optional<Path> apiServerBinary,
         List<String> check,
+        WorkloadChoice workloads,
         Duration timeout,
         Duration extraTime,
         boolean storeEvidence,
@@ -36,7 +38,7 @@ public record DrillOptions(
         check = List.copyOf(check);
     }
 
-    /** A drill as the settings describe it. */
+    /** A drill as the settings describe it. Only the latest backup starts workloads, because registries drop the images of older ones. */
     public static DrillOptions of(SourceName.StoredBackup source, DrillSettings settings) {
         return new DrillOptions(
                 source,
@@ -45,13 +47,14 @@ public record DrillOptions(
                 settings.etcdBinary(),
                 settings.apiServerBinary(),
                 settings.check(),
+                source.equals(SourceName.StoredBackup.LATEST) ? WorkloadChoice.of(settings) : WorkloadChoice.NONE,
                 settings.timeout(),
                 Duration.ZERO,
                 true,
                 Optional.empty());
     }
 
-    /** These options with an upgrade rehearsal. */
+    /** These options with an upgrade rehearsal, and without workloads. */
     public DrillOptions rehearsing(UpgradeTarget target) {
         return new DrillOptions(
                 source,
@@ -60,6 +63,7 @@ public record DrillOptions(
                 etcdBinary,
                 apiServerBinary,
                 check,
+                WorkloadChoice.NONE,
                 timeout,
                 extraTime,
                 storeEvidence,
@@ -68,6 +72,8 @@ public record DrillOptions(
 
     /** How long the sandbox may exist. */
     Duration timeLimit() {
-        return timeout.multipliedBy(upgrade.isPresent() ? 2 : 1).plus(extraTime);
+        return timeout.multipliedBy(
+                        1L + (upgrade.isPresent() ? 1 : 0) + (workloads.names().isEmpty() ? 0 : 1))
+                .plus(extraTime);
     }
 }

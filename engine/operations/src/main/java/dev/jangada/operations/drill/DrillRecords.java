@@ -1,6 +1,7 @@
 package dev.jangada.operations.drill;
 
 import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.drill.programs.ProgramsMessage;
@@ -12,6 +13,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,7 +26,7 @@ final class DrillRecords {
 
     private DrillRecords() {}
 
-    static DrillRecord of(DrillReport report, Duration took) {
+    static DrillRecord of(DrillReport report, List<DrilledWorkload> workloads, Duration took) {
         DrillReport.Counts counts = report.counts();
         return new DrillRecord(
                 report.source(),
@@ -46,7 +48,8 @@ final class DrillRecords {
                         "keys", counts.keys(),
                         "objects", counts.objects(),
                         "equal", counts.equal(),
-                        "decrypted", counts.decrypted()));
+                        "decrypted", counts.decrypted()),
+                workloads);
     }
 
     static Evidence evidence(DrillRecord drill, Backup backup, Instant begun, String tool) {

@@ -6,6 +6,7 @@ import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;
@@ -52,14 +53,22 @@ public final class DrillSchedule {
      *
      * @param every the interval at which drills should pass
      * @param hasUserCheck whether the drill runs a check of the user
+     * @param startsWorkloads whether it starts workloads
      */
-    public Instant dueAt(Duration every, boolean hasUserCheck, Instant now) {
+    public Instant dueAt(Duration every, boolean hasUserCheck, boolean startsWorkloads, Instant now) {
         Duration retry = every.compareTo(RETRY_INTERVAL) < 0 ? every : RETRY_INTERVAL;
         boolean clearsFailure = history.failed()
                 .filter(failure -> DrillHistory.canClear(hasUserCheck, failure))
+                .filter(failure -> startsWorkloads
+                        || DrillHistory.failedWorkloads(failure).findAny().isEmpty())
                 .isPresent();
         return Collections.max(List.of(
                 now, after(history.last(), retry, now), clearsFailure ? now : after(history.lastPassed(), every, now)));
+    }
+
+    /** What the drills so far say about each workload. */
+    List<WorkloadRecord> workloads() {
+        return history.workloads();
     }
 
     /** A time in the future comes from a wrong clock, and must not delay the drill. */
@@ -74,7 +83,9 @@ public final class DrillSchedule {
     /** The latest backup; every fourth time a random older one, or a recorded moment after it. */
     public StoredBackup choose(RandomGenerator random) {
         // An older backup that keeps the drill from running must not be tried again and again.
-        if (history.passedInARow() < DRILLS_BETWEEN_OLDER || history.notRun().isPresent()) {
+        if (history.passedInARow() < DRILLS_BETWEEN_OLDER
+                || history.notRun().isPresent()
+                || history.failed().isPresent()) {
             return StoredBackup.LATEST;
         }
         Instant passed = history.newestPassedBackup().orElseThrow();

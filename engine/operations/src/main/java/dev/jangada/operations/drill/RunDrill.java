@@ -51,7 +51,7 @@ public final class RunDrill implements AutoCloseable {
         /** A step begins that follows those of the control plane. */
         default void onExtraStep(LocalizedMessage step) {}
 
-        /** The user's check has printed a line. Called on another thread. */
+        /** The user's check or a workload has printed a line. Called on another thread. */
         default void onCheckOutput(String line) {}
     }
 
@@ -145,6 +145,7 @@ public final class RunDrill implements AutoCloseable {
         Optional<RepositoryLock> lock = repository.lockForReading();
         Backup backup;
         DrillReport report;
+        var workloads = new WorkloadCheck(cluster, options, listener);
         try {
             var backups = new Backups(repository);
             backup = find(backups);
@@ -169,10 +170,13 @@ public final class RunDrill implements AutoCloseable {
                 removeControlPlane();
             }
             report = withVolumes(report, backup, listener);
+            if (report.obstacle().isEmpty() && !isUnreadable(report)) {
+                report = workloads.run(report, repository, backup);
+            }
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }
-        DrillRecord record = DrillRecords.of(report, Duration.between(begun, clock.instant()));
+        DrillRecord record = DrillRecords.of(report, workloads.drilled(), Duration.between(begun, clock.instant()));
         Optional<EvidenceEntry> evidence = options.storeEvidence() ? store(record, backup, begun) : Optional.empty();
         return new Result(
                 record, evidence, report.flagChanges(), options.upgrade().map(target -> rehearse(target, listener)));
@@ -193,7 +197,8 @@ public final class RunDrill implements AutoCloseable {
                 Optional.of(Remark.of(why)),
                 List.of(),
                 List.of(),
-                Map.of());
+                Map.of(),
+                List.of());
         new EvidenceStore(repository)
                 .add(DrillRecords.evidence(record, backup, begun, cluster.tool()), record)
                 .lockLeftBehind()
@@ -213,6 +218,10 @@ public final class RunDrill implements AutoCloseable {
     private UpgradeReport rehearse(UpgradeTarget target, Listener listener) {
         return UpgradeRehearsal.run(
                 Objects.requireNonNull(drill), target.request(cluster, place), listener::onExtraStep);
+    }
+
+    private static boolean isUnreadable(DrillReport report) {
+        return report.results(CheckResult.State.FAILED).stream().anyMatch(result -> result.check() == Check.BACKUP);
     }
 
     /** Without the lock, a prune may have removed the data that looks damaged. */

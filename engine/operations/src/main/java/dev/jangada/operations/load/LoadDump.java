@@ -14,22 +14,16 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.DumpFormat;
+import dev.jangada.volumes.exec.LoadableDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
-import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeRecord;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Loads a stored database dump into a running server. Planning changes nothing. */
@@ -37,13 +31,11 @@ public final class LoadDump implements AutoCloseable {
 
     private final LiveSource target;
     private final VolumeBackup backup;
-    private final VolumeContent content;
     private final StoredDump dump;
     private final List<Remark> warnings;
     private final Optional<RepositoryLock> lock;
-    private final DumpFormat format;
+    private final LoadableDump loadable;
     private final Container container;
-    private final Map<DumpFormat.Part, Long> sizes = new LinkedHashMap<>();
 
     /**
      * Where a dump goes.
@@ -67,15 +59,14 @@ public final class LoadDump implements AutoCloseable {
                     cluster.hints().command("jangada", "volumes", "list"));
         }
         this.backup = backup;
-        this.content = volumes.store().content(backup);
         VolumeRecord record = volumes.store().record(backup);
         this.dump = record.dumps().getFirst();
         this.warnings = record.warnings();
         this.target = cluster.sources().openLive(to.cluster());
         Optional<RepositoryLock> taken = Optional.empty();
         try {
-            taken = content.repository().lockForReading();
-            this.format = read(DumpFormat::of)
+            taken = volumes.store().content(backup).repository().lockForReading();
+            this.loadable = LoadableDump.of(volumes.store(), backup)
                     .orElseThrow(() -> new Problem(
                             ExitCode.USAGE,
                             LoadMessage.LOAD_UNKNOWN_FORMAT,
@@ -89,10 +80,8 @@ public final class LoadDump implements AutoCloseable {
                                             "--from",
                                             volumes.sourceOf(backup).toString())));
             this.container = findContainer(to);
-            format.check(PodExec.of(target), container);
-            format.parts()
-                    .forEach(part -> sizes.put(
-                            part, read(in -> part.content().apply(in).transferTo(OutputStream.nullOutputStream()))));
+            loadable.format().check(PodExec.of(target), container);
+            var _ = loadable.bytes();
         } catch (RuntimeException e) {
             taken.ifPresent(RepositoryLock::close);
             target.close();
@@ -122,7 +111,8 @@ public final class LoadDump implements AutoCloseable {
         JsonNode chosen = pod.at("/spec/containers")
                 .valueStream()
                 .min(Comparator.comparing((JsonNode each) -> Database.ofImage(Pods.imageName(each))
-                                .filter(found -> found.kind() == format.kind())
+                                .filter(found ->
+                                        found.kind() == loadable.format().kind())
                                 .isEmpty())
                         .thenComparing(each -> !each.path("name").asText().equals(dump.container())))
                 .orElseThrow();
@@ -140,7 +130,7 @@ public final class LoadDump implements AutoCloseable {
 
     /** The name of the database product. */
     public String product() {
-        return format.kind().title();
+        return loadable.format().kind().title();
     }
 
     public Container container() {
@@ -159,30 +149,8 @@ public final class LoadDump implements AutoCloseable {
      */
     public void run(Transfer.Progress progress) {
         // A client may have connected while the user read the plan.
-        format.check(PodExec.of(target), container);
-        sizes.forEach((part, bytes) -> {
-            var _ = read(in -> {
-                format.load(PodExec.of(target), container, part, in, bytes, sent -> progress.report(sent, bytes));
-                return true;
-            });
-        });
-    }
-
-    private interface Reader<T> {
-        T read(InputStream plain) throws IOException;
-    }
-
-    private <T> T read(Reader<T> reader) {
-        try (InputStream in = DumpFormat.plain(content.files().read(dump.file()))) {
-            return reader.read(in);
-        } catch (IOException e) {
-            throw new Problem(
-                    e,
-                    ExitCode.CORRUPT,
-                    LoadMessage.LOAD_UNREADABLE,
-                    backup.name().toString(),
-                    String.valueOf(e.getMessage()));
-        }
+        loadable.format().check(PodExec.of(target), container);
+        loadable.load(PodExec.of(target), container, progress);
     }
 
     @Override

@@ -6,6 +6,5 @@ import dev.jangada.problem.Message;
 enum LoadMessage implements Message {
     LOAD_NOT_A_DUMP,
     LOAD_UNKNOWN_FORMAT,
-    LOAD_NO_POD,
-    LOAD_UNREADABLE
+    LOAD_NO_POD
 }

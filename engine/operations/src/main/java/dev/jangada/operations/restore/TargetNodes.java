@@ -19,7 +19,7 @@ import dev.jangada.volumes.restore.NodeVolumes;
 import java.util.Optional;
 
 /** The nodes of a restore's target, over SSH or through Jobs. Connects to a node when it is first needed. */
-final class TargetNodes implements AutoCloseable {
+public final class TargetNodes implements AutoCloseable {
 
     private final Optional<SshConnector> ssh;
     private final NodeHosts hosts;
@@ -30,7 +30,7 @@ final class TargetNodes implements AutoCloseable {
      * @param repository where the data comes from; empty while planning
      * @throws Problem if SSH is used and no hosts are configured, or the nodes cannot be listed
      */
-    TargetNodes(Cluster cluster, LiveSource target, Optional<Repository> repository) {
+    public TargetNodes(Cluster cluster, LiveSource target, Optional<Repository> repository) {
         var api = new VolumeApi(target);
         Optional<JobNodes> jobs = JobNodes.of(cluster);
         if (jobs.isPresent()) {
@@ -48,7 +48,7 @@ final class TargetNodes implements AutoCloseable {
         return ssh.orElseThrow().connect(host);
     }
 
-    NodeHosts hosts() {
+    public NodeHosts hosts() {
         return hosts;
     }
 

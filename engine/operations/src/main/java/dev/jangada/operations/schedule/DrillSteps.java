@@ -53,14 +53,14 @@ final class DrillSteps implements PartSteps {
         DrillSettings settings = cluster.settings().drill();
         Instant now = cluster.clock().instant();
         return settings.interval()
-                .map(every -> dueAt(cluster, every, !settings.check().isEmpty(), now))
+                .map(every -> dueAt(cluster, every, settings, now))
                 .filter(now::isBefore);
     }
 
-    private static Instant dueAt(Cluster cluster, Duration every, boolean hasUserCheck, Instant now) {
+    private static Instant dueAt(Cluster cluster, Duration every, DrillSettings settings, Instant now) {
         try (Repository repository = cluster.repository().open()) {
             return new DrillSchedule(repository, cluster.backups().requireClusterName())
-                    .dueAt(every, hasUserCheck, now);
+                    .dueAt(every, !settings.check().isEmpty(), settings.workloads(), now);
         } catch (Problem unreadable) {
             return now;
         }
@@ -73,7 +73,8 @@ final class DrillSteps implements PartSteps {
 
     @Override
     public Duration timeLimit() {
-        return cluster.settings().drill().timeout().plus(GRACE);
+        DrillSettings settings = cluster.settings().drill();
+        return settings.timeout().multipliedBy(settings.workloads() ? 2 : 1).plus(GRACE);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.jangada.operations.setup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.Provenance;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.jobs.JobNodes;
 import dev.jangada.repository.RepositoryLocation;
@@ -12,6 +15,9 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.lock.ProcessIdentity;
 import dev.jangada.settings.RepositorySettings;
 import dev.jangada.settings.Settings;
+import dev.jangada.volumes.exec.WorkloadName;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -19,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,9 +36,15 @@ import java.util.stream.Stream;
  * @param cluster has the settings that the setup writes
  * @param server what the API server says about itself
  * @param installer kubeadm or Kubespray, if one of them is recognized
+ * @param registries the workloads that are container registries
  */
 record RecoverySheet(
-        Cluster cluster, SetupTarget target, Provenance server, Optional<String> installer, Locale locale) {
+        Cluster cluster,
+        SetupTarget target,
+        Provenance server,
+        Optional<String> installer,
+        List<String> registries,
+        Locale locale) {
 
     /** The width of a printed line. A command is never broken, because a path may follow the break. */
     private static final int WIDTH = 78;
@@ -39,6 +53,10 @@ record RecoverySheet(
     private static final int MAX_HOSTS = 9;
 
     private static final String RESCUED = "~/rescued";
+
+    /** The images of Distribution, Harbor, GitLab's registry, zot, Quay, Nexus and Artifactory. */
+    private static final Pattern REGISTRY_IMAGE = Pattern.compile(
+            "(docker-|harbor-|gitlab-container-)?registry(-photon)?|distribution|zot(-.*)?|quay(-rhel\\d+)?|nexus3|artifactory-(pro|jcr)");
 
     /**
      * A repository that the sheet opens.
@@ -57,6 +75,18 @@ record RecoverySheet(
                             .map(file -> " --repository-ca-file " + word(String.valueOf(file.getFileName())))
                             .orElse("");
         }
+    }
+
+    /** The workloads of a cluster that are container registries, as {@code NAMESPACE/NAME.KIND}. */
+    static List<String> registriesIn(VolumeApi api) {
+        var found = new ConcurrentSkipListSet<String>();
+        var _ = api.listIfAllowed(PodTemplates.POD, Selection.ALL, object -> {
+            JsonNode pod = object.tree();
+            if (Pods.containers(pod).map(Pods::imageName).anyMatch(REGISTRY_IMAGE.asMatchPredicate())) {
+                found.add(object.namespace() + "/" + WorkloadName.ofController(pod));
+            }
+        });
+        return List.copyOf(found);
     }
 
     String text(String passphrase, List<Place> places) {
@@ -93,6 +123,9 @@ record RecoverySheet(
         prose(page, "- ", SetupMessage.SHEET_KEEP_PACKAGE, cluster.version());
         if (settings.volumes().jobs().isPresent()) {
             prose(page, "- ", SetupMessage.SHEET_KEEP_IMAGE, JobNodes.image(cluster));
+        }
+        if (!registries.isEmpty()) {
+            prose(page, "- ", SetupMessage.SHEET_KEEP_REGISTRY, String.join(", ", registries));
         }
         for (Place place : places) {
             List<String> variables = SetupCopies.variables(place.url());

@@ -45,4 +45,7 @@ public interface SetupDialog {
 
     /** Reports what is examined now. */
     void onProgress(LocalizedMessage step);
+
+    /** Whether drills may start workloads in the cluster; empty if nobody has answered. */
+    Optional<Boolean> startsWorkloads();
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param storageNotes what the user should know about object locks
  * @param typedUrl the URL for notifications, if it has no file yet
+ * @param registries the workloads that are container registries
  */
 record SetupFindings(
         Provenance server,
@@ -20,4 +21,5 @@ record SetupFindings(
         SetupCopies copies,
         List<LocalizedMessage> storageNotes,
         SetupHosts hosts,
-        Optional<NotifyUrl> typedUrl) {}
+        Optional<NotifyUrl> typedUrl,
+        List<String> registries) {}

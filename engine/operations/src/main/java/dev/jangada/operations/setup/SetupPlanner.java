@@ -159,6 +159,7 @@ public final class SetupPlanner {
             }
             SetupHosts hosts = planHosts(api, nodes, platform);
             SetupVolumes volumes = planVolumes(nodes, hosts);
+            planWorkloadDrills(volumes);
             var findings = new SetupFindings(
                     live.provenance(),
                     nodes,
@@ -167,7 +168,8 @@ public final class SetupPlanner {
                     copies,
                     List.copyOf(storageNotes),
                     hosts,
-                    planNotifications());
+                    planNotifications(),
+                    RecoverySheet.registriesIn(api));
             return assemble(findings, volumes, Optional.empty());
         }
     }
@@ -182,7 +184,8 @@ public final class SetupPlanner {
                 additions(),
                 found,
                 new SetupSummary(target, cluster, request.timer(), found, volumes),
-                new RecoverySheet(cluster, target, found.server(), found.nodes().installer(), locale),
+                new RecoverySheet(
+                        cluster, target, found.server(), found.nodes().installer(), found.registries(), locale),
                 failedTest,
                 () -> volumes.needsTest() ? test(found, volumes, cluster) : assemble(found, volumes, failedTest));
     }
@@ -382,6 +385,24 @@ public final class SetupPlanner {
             throw new Problem(ExitCode.REFUSED, SetupMessage.OPTION_DIFFERS, "--image", setting.key(), target.file());
         }
         return volumes;
+    }
+
+    /** They create objects and use space in the cluster, so only an answer switches them on. It is stored, and not asked for again. */
+    private void planWorkloadDrills(SetupVolumes volumes) {
+        if (draft().settings().drill().interval().isEmpty()
+                || volumes.survey()
+                        .filter(survey -> !survey.contents().isEmpty())
+                        .isEmpty()) {
+            return;
+        }
+        ObjectNode question = sections.objectNode();
+        question.putObject(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), true);
+        if (SettingsAdditions.to(target.file(), question, locale).added().contains(Setting.DRILL_WORKLOADS.key())) {
+            dialog.startsWorkloads().ifPresent(answer -> {
+                sections.remove(Setting.DRILL.key());
+                values.put(Setting.DRILL_WORKLOADS, answer.toString());
+            });
+        }
     }
 
     /** Returns the URL if it has no file yet. */

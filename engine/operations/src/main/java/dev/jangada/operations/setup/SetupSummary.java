@@ -285,6 +285,9 @@ public final class SetupSummary {
                 && !target.existing().volumes().databaseCommands()) {
             notes.add(LocalizedMessage.of(SetupMessage.DATABASE_COMMANDS));
         }
+        if (settings.drill().workloads() && !target.existing().drill().workloads()) {
+            notes.add(LocalizedMessage.of(SetupMessage.WORKLOAD_DRILLS));
+        }
         if (settings.volumes().hooks() && !target.existing().volumes().hooks()) {
             notes.add(LocalizedMessage.of(SetupMessage.HOOKS));
         }

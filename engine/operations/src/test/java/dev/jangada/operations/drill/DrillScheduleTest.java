@@ -52,7 +52,7 @@ class DrillScheduleTest {
     }
 
     private static boolean isDue(StoredBackups stored, Instant now) {
-        return schedule(stored).dueAt(WEEK, false, now).equals(now);
+        return schedule(stored).dueAt(WEEK, false, false, now).equals(now);
     }
 
     @Test
@@ -80,10 +80,11 @@ class DrillScheduleTest {
                                     Optional.empty(),
                                     List.of(failed),
                                     List.of(),
-                                    Map.of()));
+                                    Map.of(),
+                                    List.of()));
 
-            assertThat(schedule(stored).dueAt(WEEK, true, day(1))).isEqualTo(day(2).minus(Duration.ofHours(2)));
-            assertThat(schedule(stored).dueAt(WEEK, false, day(1))).isEqualTo(day(7).minus(Duration.ofHours(2)));
+            assertThat(schedule(stored).dueAt(WEEK, true, false, day(1))).isEqualTo(day(2).minus(Duration.ofHours(2)));
+            assertThat(schedule(stored).dueAt(WEEK, false, false, day(1))).isEqualTo(day(7).minus(Duration.ofHours(2)));
         }
     }
 

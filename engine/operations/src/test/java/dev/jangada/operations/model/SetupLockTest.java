@@ -132,6 +132,11 @@ class SetupLockTest {
         }
 
         @Override
+        public Optional<Boolean> startsWorkloads() {
+            return Optional.empty();
+        }
+
+        @Override
         public void warn(Problem warning) {
             shown.add(warning.code());
         }

@@ -50,6 +50,7 @@ public enum AnnotationMessage implements Message {
     BACKUP_MODE_LOG_LOST,
     LOAD_REFUSED,
     LOAD_FAILED,
+    LOAD_UNREADABLE,
     DUMP_SPANS_TIME;
 
     /** The warnings about a live database differ only in their advice. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Splits the command in an annotation into a program and its arguments. Both methods return nothing for an invalid command. */
-final class CommandLine {
+public final class CommandLine {
 
     /** Pairs of opening and closing quotes. Source: github.com/firepear/qsplit, which K8up uses. */
     private static final String QUOTE_PAIRS = "''\"\"‹›«»「」『』";
@@ -21,7 +21,7 @@ final class CommandLine {
     private CommandLine() {}
 
     /** Velero's form: a JSON array or one word. Several words are not split, because they are usually meant for a shell. */
-    static Optional<List<String>> ofHook(String value) {
+    public static Optional<List<String>> ofHook(String value) {
         if (!value.startsWith("[")) {
             return ONE_WORD.matcher(value).matches() ? valid(List.of(value)) : Optional.empty();
         }

@@ -22,7 +22,7 @@ public record DatabaseContainer(Database database, KubeObject pod, Container con
             HostScript.text(DatabaseContainer.class, "database.sh").replaceAll("(?m)^ *#.*\n", "");
 
     /** The command line for an action of {@code database.sh}. */
-    static List<String> command(String... arguments) {
+    public static List<String> command(String... arguments) {
         return Stream.concat(Stream.of("sh", "-c", SCRIPT_TEXT, "database.sh"), Stream.of(arguments))
                 .toList();
     }

@@ -7,6 +7,7 @@ import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Set;
 
 /** A Pod that does nothing, so that the kubelet mounts PVCs on a node. Closing it deletes the Pod. */
@@ -71,15 +72,19 @@ public final class HelperPod implements AutoCloseable {
                 return;
             }
             if (Pods.isFinished(pod) || pauses.isOver()) {
-                throw new Problem(ExitCode.FAILED, MountMessage.HELPER_NOT_STARTED, VolumeApi.fullName(pod), reason());
+                throw new Problem(
+                        ExitCode.FAILED,
+                        MountMessage.HELPER_NOT_STARTED,
+                        VolumeApi.fullName(pod),
+                        reason(api, spec.claims(), pod));
             }
             pauses.sleep();
         }
     }
 
-    /** The most specific explanation: a PVC that is not provisioned also keeps the Pod from being scheduled. */
-    private String reason() {
-        return spec.claims().stream()
+    /** The most specific reason why a Pod has not started: a PVC that is not provisioned also keeps the Pod from being scheduled. */
+    public static String reason(VolumeApi api, Collection<? extends JsonNode> claims, JsonNode pod) {
+        return claims.stream()
                 .flatMap(claim -> api.get(VolumeApi.PVC, VolumeApi.namespace(claim), VolumeApi.name(claim)).stream())
                 .filter(claim -> !claim.at("/status/phase").asText().equals("Bound"))
                 .flatMap(claim -> api.lastWarning(claim).stream())

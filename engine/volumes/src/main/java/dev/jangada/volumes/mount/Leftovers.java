@@ -10,6 +10,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.TemporaryObjects.Entry;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -53,10 +55,45 @@ public final class Leftovers {
         try {
             leftovers.removeJournaled(TemporaryObjects.folders(stateFolder));
             leftovers.removeAbandoned(namespaces);
+            if (leftovers.deleted > 0) {
+                var _ = releaseDrillVolumes(api);
+            }
         } catch (Problem problem) {
             warnings.accept(new Problem(problem, ExitCode.DONE, MountMessage.LEFTOVERS_UNKNOWN, problem));
         }
         return leftovers.deleted;
+    }
+
+    /**
+     * Lets the provisioners delete the released volumes of drills. A volume that was provisioned just as its PVC was deleted still has the
+     * reclaim policy of its StorageClass.
+     *
+     * @return all volumes that were provisioned for drills, and still exist
+     */
+    public static List<ObjectNode> releaseDrillVolumes(VolumeApi api) {
+        var volumes = new ArrayList<ObjectNode>();
+        api.list(VolumeApi.PV, Selection.ALL, volume -> {
+            JsonNode claim = volume.at("/spec/claimRef");
+            if (DrillNamespaces.includes(claim.path("namespace").asText())
+                    && VolumeApi.name(volume).endsWith(claim.path("uid").asText("?"))
+                    && !VolumeApi.annotation(volume, TemporaryObjects.PROVISIONED_BY)
+                            .isEmpty()) {
+                volumes.add(volume);
+            }
+        });
+        for (ObjectNode volume : volumes) {
+            if (volume.at("/status/phase").asText().equals("Released")
+                    && !volume.path("spec")
+                            .path(TemporaryObjects.RECLAIM_POLICY)
+                            .asText()
+                            .equals("Delete")) {
+                ObjectNode patch = Json.object();
+                patch.putObject("spec").put(TemporaryObjects.RECLAIM_POLICY, "Delete");
+                patch.putObject("metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
+                api.patch(VolumeApi.PV, "", VolumeApi.name(volume), patch);
+            }
+        }
+        return volumes;
     }
 
     private void removeJournaled(JournalFolders folders) {
@@ -102,9 +139,9 @@ public final class Leftovers {
                 .withSelectors(LabelSelector.of(TemporaryObjects.RUN_LABEL), FieldSelector.ALL);
         for (ResourceKind kind : TemporaryObjects.DELETION_ORDER) {
             var found = new ArrayList<ObjectNode>();
-            if (kind.equals(VolumeApi.JOB)) {
-                // Backups over SSH need no permission for Jobs.
-                var _ = api.listIfAllowed(kind.groupKind(), labeled, job -> found.add(job.tree()));
+            if (kind.equals(VolumeApi.JOB) || kind.equals(VolumeApi.NAMESPACE)) {
+                // Backups over SSH need no permission for these.
+                var _ = api.listIfAllowed(kind.groupKind(), labeled, object -> found.add(object.tree()));
             } else if (api.serves(kind)) {
                 api.list(kind, labeled, found::add);
             }

@@ -32,12 +32,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The Jobs, helper Pods, PVCs and VolumeSnapshots of one run. Each is in a journal before it is created, and is labeled with the run, so that
+ * The Jobs, Pods, PVCs, VolumeSnapshots and namespaces of one run. Each is in a journal before it is created, and is labeled with the run, so that
  * {@link Leftovers} finds it if the run is killed. Closing deletes those that remain. Safe for use by several threads.
  */
 public final class TemporaryObjects implements AutoCloseable {
     /** The label of every temporary object. Its value identifies the run. */
     public static final String RUN_LABEL = DataMarks.BACKUP_HELPER;
+
+    /** The annotation of a PV that a provisioner has created, and will delete. */
+    public static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
 
     /** Pauses between checks of an object that will soon change. */
     public static final Backoff POLLING_BACKOFF =
@@ -51,7 +54,7 @@ public final class TemporaryObjects implements AutoCloseable {
 
     /** The kinds of temporary objects, in the order in which they can be deleted. */
     static final List<ResourceKind> DELETION_ORDER =
-            List.of(VolumeApi.JOB, VolumeApi.POD, VolumeApi.PVC, VolumeApi.SNAPSHOT);
+            List.of(VolumeApi.JOB, VolumeApi.POD, VolumeApi.PVC, VolumeApi.SNAPSHOT, VolumeApi.NAMESPACE);
 
     /** The journals of this process. Testing the lock of one would release it, because POSIX locks belong to the process. */
     static final Set<JournalFolder> OPEN_JOURNALS = ConcurrentHashMap.newKeySet();
@@ -60,7 +63,7 @@ public final class TemporaryObjects implements AutoCloseable {
     private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_DELETE_ATTEMPTS = 8;
     private static final int MAX_NAME_PREFIX = 40;
-    private static final String RECLAIM_POLICY = "persistentVolumeReclaimPolicy";
+    static final String RECLAIM_POLICY = "persistentVolumeReclaimPolicy";
 
     /** An object that may exist. */
     record Entry(ResourceKind kind, String namespace, String name) {
@@ -201,8 +204,7 @@ public final class TemporaryObjects implements AutoCloseable {
     public static boolean isProvisionedFor(JsonNode volume, JsonNode claim) {
         String created = "/metadata/creationTimestamp";
         return volume.at("/spec/claimRef/uid").asText().equals(VolumeApi.uid(claim))
-                && !VolumeApi.annotation(volume, "pv.kubernetes.io/provisioned-by")
-                        .isEmpty()
+                && !VolumeApi.annotation(volume, PROVISIONED_BY).isEmpty()
                 && volume.at(created).asText().compareTo(claim.at(created).asText()) >= 0;
     }
 
@@ -223,7 +225,7 @@ public final class TemporaryObjects implements AutoCloseable {
     }
 
     /**
-     * Labels and creates a Job, Pod, PVC or VolumeSnapshot.
+     * Labels and creates an object of one of the temporary kinds.
      *
      * @return the manifest with the metadata of the new object
      * @throws Problem if the API server refuses it
@@ -321,11 +323,20 @@ public final class TemporaryObjects implements AutoCloseable {
 
     @Override
     public void close() {
+        close(DELETE_TIMEOUT);
+    }
+
+    /** Deletes the remaining objects like {@link #close()}, but does not wait for their finalizers. */
+    public void closeWithoutWaiting() {
+        close(Duration.ZERO);
+    }
+
+    private void close(Duration timeout) {
         renewing.close();
         try {
             existing.stream()
                     .sorted(Comparator.comparingInt(entry -> DELETION_ORDER.indexOf(entry.kind())))
-                    .forEach(entry -> remove(entry, DELETE_TIMEOUT));
+                    .forEach(entry -> remove(entry, timeout));
         } finally {
             closeJournal();
         }

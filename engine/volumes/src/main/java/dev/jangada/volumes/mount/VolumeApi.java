@@ -39,6 +39,10 @@ public final class VolumeApi {
     public static final ResourceKind NODE = kind("", "Node", "nodes", false);
 
     public static final ResourceKind JOB = kind("batch", "Job", "jobs", true);
+    public static final ResourceKind SECRET = kind("", "Secret", "secrets", true);
+    public static final ResourceKind CONFIG_MAP = kind("", "ConfigMap", "configmaps", true);
+    public static final ResourceKind NETWORK_POLICY =
+            kind("networking.k8s.io", "NetworkPolicy", "networkpolicies", true);
     public static final ResourceKind SNAPSHOT = kind(SNAPSHOT_GROUP, "VolumeSnapshot", "volumesnapshots", true);
     public static final ResourceKind SNAPSHOT_CLASS =
             kind(SNAPSHOT_GROUP, "VolumeSnapshotClass", "volumesnapshotclasses", false);

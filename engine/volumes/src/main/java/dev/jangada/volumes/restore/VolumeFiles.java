@@ -15,6 +15,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
@@ -88,7 +89,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     private boolean isSetUpByHand() {
         return VolumeSource.of(volume.tree()).nodePath().isPresent()
                 && !path.isBlock()
-                && VolumeApi.annotation(volume.tree(), "pv.kubernetes.io/provisioned-by")
+                && VolumeApi.annotation(volume.tree(), TemporaryObjects.PROVISIONED_BY)
                         .isEmpty();
     }
 

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Runs in the container of a database, and logs in as its administrator with what the container has. See docs/design/pause.md.
-# Passwords are never arguments. Arguments: ACTION [BYTES OPTIONS]. The exit code 90 means that nothing was changed.
+# Passwords are never arguments. Arguments: ACTION [BYTES OPTIONS]. The exit code 90 means that nothing was changed,
+# and 91 that a drill has found another database than the restored one.
 set -u
 
 refuse() {
@@ -27,7 +28,7 @@ first_of() {
 
 program() {
   for name; do command -v "$name" && return; done
-  refuse "The container has no $1."
+  refuse "The container has no $(echo "$*" | sed 's/ / or /')."
 }
 
 ask_postgres() {
@@ -127,6 +128,46 @@ into_mongo() {
   run_mongo mongorestore --stopOnError $1 || mongo_failed
 }
 
+# Prints the rows of each table of each database. A scan of the table itself also reads its pages.
+count_postgres() {
+  ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate' | while IFS= read -r PGDATABASE; do
+    export PGDATABASE
+    psql -X -w -qAt --set=ON_ERROR_STOP=1 <<'END' || exit
+SET enable_indexonlyscan = off;
+SELECT format('SELECT count(*) FROM ONLY %s', oid::regclass) FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't'
+  AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \gexec
+END
+  done
+}
+
+ask_mysql() {
+  "$client" -u root --batch --raw --skip-column-names
+}
+
+# Runs the statements on standard input, one on each line, in the SQLite file $1.
+ask_sqlite() {
+  if command -v sqlite3 >/dev/null; then
+    sqlite3 -batch -bail -init /dev/null -cmd '.timeout 30000' "$1"
+  else
+    python3 -c '
+import sqlite3, sys
+try:
+    database = sqlite3.connect(sys.argv[1], timeout=30)
+    for line in sys.stdin:
+        for row in database.execute(line):
+            print(row[0])
+except sqlite3.Error as error:
+    sys.exit(error)' "$1"
+  fi
+}
+
+# A lock, or an extension that only the application has, says nothing about the file.
+sqlite_failed() {
+  case $1 in *'is locked'* | *'no such '* | *'unknown function'* | *'unable to open'* | *readonly*) refuse "$1" ;; esac
+  printf '%s\n' "$1" | head -n 3 >&2
+  exit 1
+}
+
 case $1 in
   postgres-session)
     log_in_to_postgres
@@ -182,5 +223,73 @@ case $1 in
     ;;
   mongo-check) program mongorestore >/dev/null ;;
   mongo-load) load "$2" into_mongo "$3" ;;
+  is-initializing) grep -qa entrypoint /proc/1/cmdline ;;
+  postgres-start)
+    # Starts the data directory $2 of an operator by itself, with a socket in $PGHOST.
+    version=$(cat "$2/PG_VERSION")
+    PATH=/usr/lib/postgresql/$version/bin:/usr/pgsql-$version/bin:$PATH
+    rm -f "$2/standby.signal" "$2/postmaster.pid"
+    chmod 700 "$2"
+    echo 'local all all trust' >"$PGHOST/hba.conf"
+    exec postgres -D "$2" -c hba_file="$PGHOST/hba.conf" -c unix_socket_directories="$PGHOST" -c port="$PGPORT" -c listen_addresses= \
+      -c ssl=off -c archive_mode=off -c synchronous_standby_names= -c logging_collector=off -c log_destination=stderr
+    ;;
+  postgres-drill)
+    # Further arguments are the system identifiers in the backup.
+    shift
+    log_in_to_postgres
+    export PGOPTIONS='-c synchronous_commit=local -c statement_timeout=0 -c default_transaction_read_only=off'
+    identity=$(ask_postgres 'SELECT system_identifier FROM pg_control_system()') || exit
+    case " ${*:-$identity} " in *" $identity "*) ;; *) exit 91 ;; esac
+    count_postgres &
+    if command -v pg_amcheck >/dev/null &&
+      [ "$(ask_postgres "SELECT NOT pg_is_in_recovery() FROM pg_available_extensions WHERE name = 'amcheck'")" = t ]; then
+      damage=$(pg_amcheck --all --install-missing --no-password 2>&1 </dev/null) || {
+        wait
+        printf '%s\n' "$damage" | head -n 2 >&2
+        exit 1
+      }
+      echo 'check pg_amcheck'
+    fi
+    wait "$!"
+    ;;
+  mysql-drill)
+    # Further arguments are the data directories in the backup.
+    shift
+    log_in_to_mysql
+    directory=$(echo 'SELECT @@datadir' | ask_mysql) || exit
+    found=
+    # shellcheck disable=SC3013 # dash, bash and BusyBox have it.
+    for restored in "${@:-$directory}"; do [ ! "$restored" -ef "$directory" ] || found=yes; done
+    [ -n "$found" ] || exit 91
+    statements=$(ask_mysql <<'END'
+SELECT CONCAT('CHECK TABLE ', name, '; SELECT COUNT(*) FROM ', name, ';')
+FROM (SELECT CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`') AS name FROM information_schema.tables
+  WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') AND table_schema NOT IN ('mysql', 'sys', 'performance_schema')) AS found
+END
+    ) || exit
+    result=$(printf '%s\n' "$statements" | ask_mysql) || exit
+    ! printf '%s\n' "$result" | grep -i -m 2 '[[:space:]]check[[:space:]]error[[:space:]]' >&2 || exit 1
+    printf '%s\ncheck CHECK TABLE\n' "$result"
+    ;;
+  mongo-drill)
+    # Reads every document.
+    program mongodump >/dev/null
+    run_mongo mongodump >/dev/null || {
+      case $log in *'create session'* | *'error connecting'* | *NotPrimary* | *NotYetInitialized* | *Unauthorized*) refuse "$(printf '%s\n' "$log" | tail -n 1)" ;; esac
+      mongo_failed
+    }
+    printf '%s\n' "$log" | sed -n -e '/done dumping \(admin\|config\)\./d' -e 's/.*done dumping .* (\([0-9]*\) documents\{0,1\})$/\1/p'
+    ;;
+  sqlite-drill)
+    program sqlite3 python3 >/dev/null
+    [ -s "$2" ] || exit 91
+    result=$(echo 'PRAGMA integrity_check;' | ask_sqlite "$2" 2>&1) && [ "$result" = ok ] || sqlite_failed "$result"
+    result=$(ask_sqlite "$2" 2>&1 <<'END'
+SELECT 'SELECT count(*) FROM "' || replace(name, '"', '""') || '";' FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND rootpage > 0;
+END
+    ) && result=$(printf '%s\n' "$result" | ask_sqlite "$2" 2>&1) || sqlite_failed "$result"
+    printf '%s\ncheck integrity_check\n' "$result"
+    ;;
   *) exit 2 ;;
 esac

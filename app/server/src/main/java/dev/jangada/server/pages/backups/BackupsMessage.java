@@ -174,6 +174,7 @@ enum BackupsMessage implements Message {
     LAST_DRILL_PASSED,
     DRILL_OPEN,
     DRILL_RESULTS,
+    DRILL_WORKLOADS,
     DRILL_REPORT,
     DRILL_BACKUP,
     RESULT_PASSED,

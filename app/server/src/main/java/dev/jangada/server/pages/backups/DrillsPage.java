@@ -23,9 +23,11 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.DrillSetup;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.FormHandler;
@@ -43,6 +45,7 @@ import dev.jangada.server.http.Form;
 import dev.jangada.server.jobs.DrillJobs;
 import dev.jangada.server.login.Role;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The drills of the cluster, newest first, and what is needed to run them. */
@@ -59,6 +62,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
         Optional<DrillJobs.Activity> running = job.filter(one -> !one.isOver());
         BackupListing listing = data.listing();
         DrillHistory history = DrillHistory.of(listing.evidence());
+        List<WorkloadRecord> workloads = history.workloads();
         DrillSetup setup = DrillSetup.of(data.cluster(), Backup.latest(listing.backups()));
         Page page = Page.of(
                 BackupsMessage.DRILLS,
@@ -90,6 +94,9 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                                 && !listing.backups().isEmpty()
                                 && context.may(Role.RESTORE),
                         buttonForm(context, Section.DRILLS.address(), tag("button", BackupsMessage.DRILL_START))),
+                when(
+                        !workloads.isEmpty(),
+                        sheet("workloads", BackupsMessage.DRILL_WORKLOADS, workloads(format, workloads))),
                 when(
                         !history.drills().isEmpty(),
                         sheet("results", BackupsMessage.DRILL_RESULTS, results(format, listing, history))),
@@ -165,6 +172,36 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                                     .orElse(taken)),
                             tag("td.num.wide", format.took(drill.took())),
                             tag("td.wide", drill.by().toString()));
+                }));
+    }
+
+    private static Html workloads(LocaleFormat format, List<WorkloadRecord> workloads) {
+        List<LocalizedMessage> titles = WorkloadRecord.columns();
+        return table(
+                columns(
+                        titles.get(0),
+                        titles.get(1),
+                        titles.get(2),
+                        column(".num", titles.get(3)),
+                        column(".num.wide", titles.get(4))),
+                workloads.stream().map(workload -> {
+                    Mark mark = switch (workload.state()) {
+                        case PASSED -> Mark.OK;
+                        case STARTED -> Mark.PARTIAL;
+                        case FAILED -> Mark.BAD;
+                        case NOT_CHECKED, GONE -> Mark.UNKNOWN;
+                    };
+                    Optional<WorkloadRecord.Start> start = workload.lastStart();
+                    return tr(
+                            rowHead(workload.name()),
+                            td(mark.with(workload.state().title())),
+                            td(start.map(known -> format.dayAndTime(known.time()))),
+                            tag("td.num", start.map(known -> format.took(known.restore()))),
+                            tag(
+                                    "td.num.wide",
+                                    start.stream()
+                                            .flatMapToLong(known -> known.rows().stream())
+                                            .mapToObj(format::number)));
                 }));
     }
 

@@ -135,4 +135,14 @@ public record StorageClassFacts(String name, Map<String, String> parameters) {
                             + (isSubdir ? below.getLast() : String.join("/", below)));
                 });
     }
+
+    /** Whether a PVC with a new name in a new namespace can get a directory that exists, because the pattern has neither of them. */
+    public boolean mayReuseDirectory() {
+        String pattern = parameters.getOrDefault("pathpattern", parameters.getOrDefault("subdir", ""));
+        return !pattern.isEmpty()
+                && !VOLUME_TEMPLATE.matcher(pattern).find()
+                && !Pattern.compile("(?i)pvc\\.(metadata\\.)?name(space)?\\b")
+                        .matcher(pattern)
+                        .find();
+    }
 }

@@ -13,6 +13,7 @@ import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Whose objects are. */
@@ -104,6 +105,39 @@ class OwnerTest extends SharedTarget {
         allAreOwned("late");
         awaitCollection("late");
         allAreOwned("late");
+    }
+
+    /** Source: getOrphanPVCs of CloudNativePG. RealOperatorsTest runs that operator. */
+    @Test
+    void aPvcIsLeftToTheOperatorOfANewCustomResource() {
+        ObjectNode owner = Made.widget(V1, "adopted", "db");
+        ObjectNode pvc = Made.owned(Made.claim("adopted", "data", ""), V1, "Widget", "db");
+        ObjectNode settings = Made.owned(Made.configMap("adopted", "settings", "a"), V1, "Widget", "db");
+        Stream.of(pvc, settings)
+                .forEach(object ->
+                        object.withObject("/metadata/ownerReferences/0").put("controller", true));
+        FakeSource source = FakeSource.of(
+                Made.namespace("adopted"), Made.definition(GROUP, "Namespaced", "v1"), owner, pvc, settings);
+
+        assertThat(restoring
+                        .apply(restoring.plan(source, cluster, options("adopted")), source, cluster)
+                        .failures())
+                .isEmpty();
+
+        assertThat(live(pvc).path("metadata").has("ownerReferences")).isFalse();
+        isOwnedBy(settings, owner);
+        assertThat(restoring.plan(source, cluster, options("adopted")).header().writes())
+                .isZero();
+
+        // An operator that knows its custom resource already looks for no orphans.
+        ObjectNode second = pvc.deepCopy();
+        second.withObjectProperty("metadata").put("name", "second");
+        source.add(second);
+        assertThat(restoring
+                        .apply(restoring.plan(source, cluster, options("adopted")), source, cluster)
+                        .failures())
+                .isEmpty();
+        isOwnedBy(second, owner);
     }
 
     @Test

@@ -62,6 +62,9 @@ final class TransientObjects {
 
     /** Whether some objects of a kind are transient and others are not, so that one has to look. */
     static boolean maybe(GroupKind kind, String namespace) {
+        if (kind.equals(SanitizedKinds.NAMESPACE) || DrillNamespaces.includes(namespace)) {
+            return true;
+        }
         return kind.equals(SanitizedKinds.SECRET)
                 ? namespace.equals("kube-system")
                 : kind.equals(SanitizedKinds.CONFIG_MAP)
@@ -70,6 +73,14 @@ final class TransientObjects {
     }
 
     static boolean isTransient(GroupKind kind, JsonNode tree) {
+        if (DrillNamespaces.includes(tree.path("metadata")
+                        .path(kind.equals(SanitizedKinds.NAMESPACE) ? "name" : "namespace")
+                        .asText())
+                || (kind.equals(SanitizedKinds.PERSISTENT_VOLUME)
+                        && DrillNamespaces.includes(
+                                tree.at("/spec/claimRef/namespace").asText()))) {
+            return true;
+        }
         if (kind.equals(SanitizedKinds.SECRET)) {
             // Bootstrap tokens, with which nodes join this cluster; valid for a day by default.
             return tree.path("type").asText().equals("bootstrap.kubernetes.io/token")

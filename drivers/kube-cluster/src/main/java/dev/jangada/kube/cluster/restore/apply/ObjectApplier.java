@@ -18,6 +18,7 @@ import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.kube.cluster.restore.apply.OwnerUids.Owners;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
@@ -310,6 +311,13 @@ final class ObjectApplier {
         }
         try {
             Owners owners = ownerUids.of(desired, entry.source());
+            boolean isOfNewOperator = ownerUids
+                    .newOperatorKind(owners)
+                    .filter(kind -> !options.statusKinds().contains(kind.resourceName()))
+                    .isPresent();
+            if (isOfNewOperator && isLeftToOperator(entry)) {
+                return Optional.empty();
+            }
             if (!owners.references().isEmpty()) {
                 ObjectNode patch = Json.object();
                 ObjectNode metadata = patch.putObject("metadata");
@@ -323,6 +331,17 @@ final class ObjectApplier {
         } catch (ApiStatusException failure) {
             return Optional.of(RedactedMessage.reasonFor(failure, desired));
         }
+    }
+
+    /**
+     * Whether an object must not get its owner, a custom resource that is new to its operator. Operators tell restored data from their own
+     * by the missing owner, and may start at any later time, so a PVC waits until it is adopted. Other objects may be replaced by them.
+     * Source: reconcileRestoredCluster of CloudNativePG.
+     */
+    private boolean isLeftToOperator(PlanEntry entry) {
+        return target.get(entry.kind(), entry.namespace(), entry.name())
+                .map(live -> entry.kind().groupKind().equals(RestoredKinds.PVC) && !OwnerUids.hasOwners(live))
+                .orElse(true);
     }
 
     /** Writes what needs a second request: the status, and the field managers. Without its status an object has failed. */

@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.client.ApiStatusException;
+import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
@@ -14,6 +15,7 @@ import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.sanitize.NeededStatus;
 import dev.jangada.kube.model.sanitize.OwnerReferences;
 import dev.jangada.kube.model.sanitize.OwnerReferences.Owner;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The uids in the target of objects that others refer to: owners, and the PersistentVolumeClaims of volumes. */
 public final class OwnerUids {
@@ -31,6 +34,7 @@ public final class OwnerUids {
     private final RestoreTarget target;
     private final boolean sameCluster;
     private final UidTable uids = new UidTable();
+    private final Set<String> newCustomResources = ConcurrentHashMap.newKeySet();
 
     /**
      * A table without uids.
@@ -106,7 +110,22 @@ public final class OwnerUids {
     void put(PlanEntry entry, String uid) {
         if (!uid.isEmpty() && isKept(entry)) {
             uids.put(KeyHash.of(entry.target()), uid);
+            if (entry.action() == Action.CREATE
+                    && NeededStatus.isCustom(entry.kind().groupKind())) {
+                newCustomResources.add(uid);
+            }
         }
+    }
+
+    /** The kind of the controller among some owners, if it is a custom resource that this restore has created. */
+    Optional<ResourceKind> newOperatorKind(Owners owners) {
+        return owners.references().stream()
+                .filter(owner -> owner.path("controller").asBoolean()
+                        && newCustomResources.contains(owner.path("uid").asText()))
+                .findFirst()
+                .flatMap(owner -> target.kind(new GroupKind(
+                        owner.path("apiVersion").asText().replaceFirst("/.*", ""),
+                        owner.path("kind").asText())));
     }
 
     /**

@@ -224,6 +224,11 @@ final class HeldPvcs {
                 takeFromTemporary(claim, volume, Optional.empty());
                 objects.delete(real.orElseThrow(), DataRun.DELETION_TIMEOUT);
                 createBound(claim, volume);
+                // An operator that has adopted the held PVC does not look for orphans again.
+                Optional.ofNullable(real.get().tree().path("metadata").get("ownerReferences"))
+                        .ifPresent(owners -> objects.update(
+                                claim.key(),
+                                pvc -> pvc.withObjectProperty("metadata").set("ownerReferences", owners)));
             }
             case TAKEN -> {
                 discardTemporary(claim);

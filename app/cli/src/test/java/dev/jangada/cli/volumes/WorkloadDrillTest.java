@@ -1,0 +1,398 @@
+package dev.jangada.cli.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.cli.CliResult;
+import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.concurrent.Background;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.lab.ChildJvm;
+import dev.jangada.lab.FakeReceiver;
+import dev.jangada.lab.LabException;
+import dev.jangada.lab.Standalone;
+import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.ImageRegistry;
+import dev.jangada.lab.storage.PodNetwork;
+import dev.jangada.lab.storage.Postgres;
+import dev.jangada.lab.storage.VolumeLab;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Drills that start real databases and applications on a kubeadm host, whose Pods have a real network without NetworkPolicies. The mail
+ * server is a stand-in that records who connects. {@code -Djangada.megabytes} sets the size of the database whose drill is timed.
+ */
+@Standalone
+@Tag("root")
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(1500)
+@SuppressWarnings("NullAway.Init") // start() sets the fields
+final class WorkloadDrillTest {
+
+    private static final String SHOP = "shop";
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private VolumeLab lab;
+    private ImageRegistry registry;
+    private FakeReceiver receiver;
+    private BackupFixture backups;
+    private VolumeTrial trial;
+    private Path settings;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        receiver = FakeReceiver.start();
+        lab = VolumeLab.start(0);
+        PodNetwork.install(lab);
+        lab.installDatabases();
+        registry = ImageRegistry.start(lab);
+        registry.push(Postgres.IMAGE, "postgres");
+        registry.push(VolumeLab.SHELL_IMAGE, "files");
+        registry.push(VolumeLab.SHELL_IMAGE, "registry");
+        lab.apply(
+                "mail", pod("mail", "localhost:5000/registry:1", "exec nc -ll -p 25 -e sh -c 'head -n 1 >>/tmp/log'"));
+        lab.apply(
+                SHOP,
+                postgres("local-path")
+                        .replace(
+                                "          imagePullPolicy",
+                                "          command: [sh, -c, 'sed s/listen_addresses=/listen_addresses=0.0.0.0/ /usr/local/bin/start-postgres | sh']\n          imagePullPolicy"));
+        try (InputStream text = Objects.requireNonNull(getClass().getResourceAsStream("workloads.yaml"))) {
+            lab.apply(
+                    SHOP,
+                    new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                            .replace("${database}", address(SHOP, Postgres.POD))
+                            .replace("${mail}", address("mail", "mail")));
+        }
+        new Postgres(lab, SHOP)
+                .query("CREATE TABLE orders AS SELECT generate_series(1, 5000) AS id; CREATE INDEX ON orders (id)");
+        lab.kubectl(
+                "annotate", "pod", Postgres.POD, "-n", SHOP, "k8up.io/backupcommand=pg_dumpall --clean --if-exists");
+        for (String pod : List.of("mariadb-0", "mongodb-0")) {
+            lab.awaitReady(SHOP, pod);
+            lab.exec(
+                    SHOP,
+                    pod,
+                    "bank transfer & while [ ! -e /tmp/transferring ] && kill -0 $!; do sleep 1; done; kill $!");
+        }
+        Stream.of("wiki-0", "notes-0", "agent-0").forEach(pod -> lab.awaitReady(SHOP, pod));
+        backups = BackupFixture.onDirectory(folder, lab.cluster().kubeconfig());
+        trial = new VolumeTrial(lab, SHOP, backups);
+        settings = folder.resolve("jangada.yaml");
+        trial.succeeds(
+                "setup",
+                "--inventory=" + lab.cluster().inventory(),
+                "--notify-url-file=" + receiver.writeUrl(folder.resolve("url")),
+                "--no-schedule",
+                "--yes");
+    }
+
+    @AfterAll
+    void stop() {
+        receiver.close();
+        lab.close();
+    }
+
+    @AfterEach
+    void nothingOfADrillRemains() {
+        Supplier<String> left = () -> Stream.of(
+                        lab.kubectl("get", "namespaces", "--output=name"),
+                        lab.kubectl("get", "pv", "--output=custom-columns=:spec.claimRef.namespace"),
+                        lab.cluster().host("node1").shell("ls " + VolumeLab.LOCAL_PATH))
+                .flatMap(String::lines)
+                .filter(line -> line.contains("drill-"))
+                .collect(Collectors.joining(" "));
+        Wait.until(TIMEOUT, () -> left.get().isEmpty(), () -> new LabException(left.get() + "\n" + lab.diagnosis()));
+    }
+
+    private static String postgres(String storageClass) {
+        return Postgres.manifest(storageClass)
+                .replace(Postgres.IMAGE, "localhost:5000/postgres:1")
+                .replace("imagePullPolicy: Never", "imagePullPolicy: IfNotPresent");
+    }
+
+    private static String pod(String name, String image, String script) {
+        return """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: %s}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers: [{name: main, image: "%s", command: [sh, -c, "%s"]}]
+                ---
+                """.formatted(name, image, script);
+    }
+
+    private static String podWithVolume(String name, String image, String script) {
+        return pod(name, image, script + "; exec sleep 86400").replace("}]\n", """
+                , volumeMounts: [{name: data, mountPath: /data}]}]
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
+                """.formatted(name))
+                + """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: %s}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                ---
+                """.formatted(name);
+    }
+
+    private String address(String namespace, String pod) {
+        lab.awaitReady(namespace, pod);
+        return lab.kubectl("get", "pod", pod, "-n", namespace, "--output=jsonpath={.status.podIP}");
+    }
+
+    private CliResult run(String... words) {
+        CliResult result = backups.run(words);
+        System.out.printf(
+                "$ jangada %s # exit %d%n%s%s%n", String.join(" ", words), result.code(), result.err(), result.out());
+        return result;
+    }
+
+    private JsonNode lastDrill() {
+        return BackupFixture.json(backups.must("backup", "evidence", "--drill=latest", "--output=json"));
+    }
+
+    /** The state of each workload, and the codes of the statements about it. */
+    private static Map<String, String> outcomes(JsonNode drill) {
+        return drill.path("workloads")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        workload -> workload.path("name").asText(),
+                        workload -> drill.path("checks")
+                                .valueStream()
+                                .filter(check -> check.path("message")
+                                        .asText()
+                                        .startsWith(workload.path("name").asText() + ":"))
+                                .map(check -> " " + check.path("code").asText())
+                                .collect(Collectors.joining(
+                                        "", workload.path("state").asText() + ":", ""))));
+    }
+
+    @Test
+    @Order(1)
+    void aScheduledDrillStartsTheDataOfEachWorkloadWithoutANetwork() throws IOException {
+        assertThat(run("backup", "drill").out())
+                .as("off until the user agrees")
+                .containsIgnoringWhitespaces("set drill.workloads");
+        assertThat(lastDrill().has("workloads")).isFalse();
+        assertThat(lab.exec(SHOP, "wiki-0", "sort -u /sockets/reached").lines())
+                .as("production reaches all three")
+                .hasSize(3);
+        Files.writeString(
+                settings, Files.readString(settings).replace("drill: true", "drill: {workloads: true, every: always}"));
+
+        CliResult night;
+        var listed = ConcurrentHashMap.<String>newKeySet();
+        try (var _ = Background.start(() -> {
+            while (true) {
+                listed.addAll(lab.cluster()
+                        .api()
+                        .get("/apis/discovery.k8s.io/v1/namespaces/shop/endpointslices")
+                        .findValuesAsText("namespace"));
+                Backoff.sleep(Duration.ofMillis(200));
+            }
+        })) {
+            night = run("schedule", "run");
+        }
+
+        JsonNode drill = lastDrill();
+        String report = run("backup", "evidence", "--drill=latest").out();
+        run("backup", "evidence", "--drill=latest", "--lang=pt-BR");
+        assertThat(night.code()).isZero();
+        assertThat(outcomes(drill))
+                .isEqualTo(Map.of(
+                        "shop/db.statefulset", "passed: files-started dump-loaded",
+                        "shop/mariadb.statefulset", "passed: files-started image-only-on-node",
+                        "shop/mongodb.statefulset", "passed: files-started image-only-on-node",
+                        "shop/wiki.statefulset", "passed: files-started image-only-on-node",
+                        "shop/notes.statefulset", "passed: files-started image-only-on-node",
+                        "shop/agent.statefulset", "not-checked: cannot-be-isolated"));
+        long transfers =
+                Long.parseLong(lab.exec(SHOP, "mariadb-0", "bank check").strip().replaceFirst(".* ", ""));
+        assertThat(report)
+                .containsIgnoringWhitespaces(
+                        "PostgreSQL has 5,000 rows in 1 table, and passed pg_amcheck.",
+                        String.format(
+                                Locale.ENGLISH,
+                                "MySQL/MariaDB has %,d rows in 2 tables, and passed CHECK TABLE.",
+                                20_000 + transfers),
+                        "MongoDB has 20,0",
+                        "SQLite wiki/pages has 1,234 rows in 1 table, and passed integrity_check.",
+                        "SQLite notes.db has 3 rows",
+                        "a Pod with hostNetwork cannot be isolated");
+        assertThat(night.out() + night.err()).contains("reached: [], token: []");
+        assertThat(lab.exec("mail", "mail", "sort -u /tmp/log").lines())
+                .containsExactly("HELO " + address(SHOP, "wiki-0"));
+        assertThat(listed).containsExactly(SHOP);
+        assertThat(run("status").out()).containsPattern("shop/db.statefulset +passed +20.* 5000");
+        assertThat(run("backup", "evidence").out()).containsPattern("shop/wiki.statefulset +passed +20.* 1234");
+        try (Stream<Path> files = Files.walk(backups.folder())) {
+            assertThat(files.filter(file -> file.toString().matches(".*recovery-sheet.*\\.txt"))
+                            .findFirst()
+                            .orElseThrow())
+                    .content()
+                    .containsIgnoringWhitespaces("Its registry (mail/mail.pod)");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void damagedDataAnEmptyVolumeAndALostImageFailAndNotify() {
+        lab.apply(
+                "faults",
+                postgres("local-path") + "---\n"
+                        + podWithVolume("empty", VolumeLab.SHELL_IMAGE, "true")
+                        + podWithVolume("gone", "localhost:5000/files:1", "touch /data/file"));
+        lab.apply(
+                "elsewhere",
+                postgres("local-path")
+                        .replace(
+                                "          imagePullPolicy",
+                                "          env: [{name: PGDATA, value: /tmp/pgdata}]\n          imagePullPolicy"));
+        Stream.of("empty", "gone", Postgres.POD).forEach(pod -> lab.awaitReady("faults", pod));
+        lab.awaitReady("elsewhere", Postgres.POD);
+        // A directory that the server no longer uses.
+        lab.exec(
+                "elsewhere",
+                Postgres.POD,
+                "initdb --no-sync --no-locale --wal-segsize=1 /var/lib/postgresql/data/pgdata");
+        String file = new Postgres(lab, "faults")
+                .query(
+                        "CREATE TABLE orders AS SELECT generate_series(1, 5000); SELECT count(*) * 0 FROM orders; CHECKPOINT; SELECT pg_relation_filepath('orders')")
+                .lines()
+                .toList()
+                .getLast();
+        lab.exec("faults", Postgres.POD, "yes | dd of=$PGDATA/" + file + " bs=512 seek=32 count=1 conv=notrunc");
+        registry.delete("files");
+        lab.kubectl("annotate", "pods", "--all", "-n", SHOP, "jangada.dev/drill=false");
+
+        assertThat(run("schedule", "run").code()).isEqualTo(3);
+
+        run("backup", "evidence", "--drill=latest");
+        assertThat(outcomes(lastDrill()))
+                .containsEntry("faults/db.statefulset", "failed: database-damaged")
+                .containsEntry("faults/empty.pod", "failed: backup-is-empty")
+                .containsEntry("faults/gone.pod", "failed: image-not-pulled")
+                .containsEntry("elsewhere/db.statefulset", "failed: other-database")
+                .containsEntry("shop/db.statefulset", "gone:");
+        assertThat(receiver.requests().stream().map(FakeReceiver.Request::body))
+                .anyMatch(body -> body.contains("drill-failed") && body.contains("db.statefulset"));
+        assertThat(receiver.requests()).noneMatch(request -> request.body().contains("drill-jangada"));
+        assertThat(run("backup", "drill", "--workloads=none").code()).isZero();
+        assertThat(run("status").out())
+                .as("a drill without them clears nothing")
+                .containsIgnoringWhitespaces("failed its drill")
+                .containsPattern("faults/gone.pod +failed");
+        assertThat(run("backup", "drill", "--workloads=faults/nothing").code()).isEqualTo(2);
+
+        Stream.of("faults", "elsewhere").forEach(lab::deleteNamespace);
+        lab.kubectl("delete", "namespace", SHOP, "--wait=false");
+        lab.apply("kept", """
+                apiVersion: storage.k8s.io/v1
+                kind: StorageClass
+                metadata: {name: retained}
+                provisioner: rancher.io/local-path
+                volumeBindingMode: WaitForFirstConsumer
+                reclaimPolicy: Retain
+                ---
+                """ + postgres("retained"));
+        lab.awaitReady("kept", Postgres.POD);
+        new Postgres(lab, "kept").query("CREATE TABLE orders AS SELECT generate_series(1, 10)");
+        run("backup", "create", "--volumes");
+        assertThat(run("backup", "drill").code()).isZero();
+        assertThat(run("status").out()).doesNotContain("failed its drill", "faults/gone.pod");
+    }
+
+    @Test
+    @Order(3)
+    void theNextRunRemovesWhatAKilledDrillHasLeft() {
+        Function<String, String> of = kind -> lab.cluster()
+                .api()
+                .get("/api/v1/" + kind + "?labelSelector=jangada.dev/temporary")
+                .path("items")
+                .toString();
+        List<BooleanSupplier> moments = List.of(
+                () -> of.apply("namespaces").contains("drill-"),
+                () -> of.apply("persistentvolumeclaims").contains("selected-node"),
+                () -> of.apply("pods").contains("\"running\""),
+                () -> of.apply("pods").contains("\"phase\":\"Running\""),
+                () -> of.apply("pods").contains("deletionTimestamp")
+                        || of.apply("namespaces").contains("deletionTimestamp"));
+        for (BooleanSupplier moment : moments) {
+            try (ChildJvm drill = backups.start("backup", "drill")) {
+                drill.await(moment, TIMEOUT);
+                drill.kill();
+            }
+            // A backup that catches the namespace must neither restore it nor miss it later.
+            trial.succeeds("backup", "create", "--no-hosts", "--no-etcd", "--no-volumes");
+            assertThat(run("restore", "--from=backup:latest", "--dry-run", "-v").out())
+                    .doesNotContain("drill-jangada");
+            trial.succeeds("backup", "create", "--volumes");
+            nothingOfADrillRemains();
+        }
+        assertThat(run("status").out()).doesNotContain("drill-jangada");
+    }
+
+    @Test
+    @Order(4)
+    void aLargerDatabaseIsDrilledAndRestored() {
+        int rows = Integer.getInteger("jangada.megabytes", 50) * 1000;
+        new Postgres(lab, "kept").query("""
+                ALTER SYSTEM SET max_wal_size = '32MB'; SELECT pg_reload_conf();
+                CREATE TABLE large AS SELECT id, (SELECT string_agg(md5(id || '-' || n), '') FROM generate_series(1, 27) n) FROM generate_series(1, %d) id;
+                ALTER TABLE large ADD PRIMARY KEY (id); VACUUM large; CHECKPOINT; CHECKPOINT""".formatted(rows));
+        trial.succeeds("backup", "create", "--volumes");
+        for (int round = 0; round < Integer.getInteger("jangada.rounds", 1); round++) {
+            double without = seconds(() -> trial.succeeds("backup", "drill", "--workloads=none"));
+            double with = seconds(() -> trial.succeeds("backup", "drill", "--workloads=kept/db"));
+            assertThat(lastDrill().at("/workloads/0/rows").asInt()).isEqualTo(rows + 10);
+            nothingOfADrillRemains();
+            String copy = "copy" + round;
+            double restore = seconds(() -> {
+                new VolumeTrial(lab, "kept", backups)
+                        .restore("--namespace-mapping=kept=" + copy, "--volumes=provision");
+                lab.awaitReady(copy, Postgres.POD);
+            });
+            assertThat(new Postgres(lab, copy).query("SELECT count(*) FROM large"))
+                    .isEqualTo(Integer.toString(rows));
+            System.out.printf(
+                    "drill of the workload: %.1f s (%.1f s with the control plane), restore and start: %.1f s, ratio: %.2f%n",
+                    with - without, with, restore, (with - without) / restore);
+        }
+    }
+
+    private static double seconds(Runnable work) {
+        long start = System.nanoTime();
+        work.run();
+        return (System.nanoTime() - start) / 1e9;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.jangada.backup.evidence;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.Json;
+import dev.jangada.problem.LocalizedMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What all drills say about a workload.
+ *
+ * @param state the last result. A failure lasts until the data has started again
+ * @param tried when the last drill that took it began
+ * @param lastStart the last time that its data started
+ */
+public record WorkloadRecord(String name, DrilledWorkload.State state, Instant tried, Optional<Start> lastStart) {
+
+    /** A drill in which the data started. */
+    public record Start(Instant time, Duration restore, OptionalLong rows) {}
+
+    /**
+     * The workloads that drills still take, with failures first, and then by name.
+     *
+     * @param drills oldest first
+     */
+    static List<WorkloadRecord> of(List<EvidenceEntry> drills) {
+        var records = new HashMap<String, WorkloadRecord>();
+        var newestBackup = new HashMap<String, Instant>();
+        for (EvidenceEntry drill : drills) {
+            Instant backup = drill.about().time();
+            for (DrilledWorkload result : drill.workloads()) {
+                // An older backup says nothing about today's data.
+                if (backup.equals(
+                        newestBackup.merge(result.name(), backup, BinaryOperator.maxBy(Instant::compareTo)))) {
+                    records.merge(result.name(), of(result, drill.begun()), WorkloadRecord::followedBy);
+                }
+            }
+        }
+        return records.values().stream()
+                .filter(record -> record.state != DrilledWorkload.State.GONE)
+                .sorted(Comparator.comparing((WorkloadRecord record) -> !record.hasFailed())
+                        .thenComparing(WorkloadRecord::name))
+                .toList();
+    }
+
+    private static WorkloadRecord of(DrilledWorkload result, Instant begun) {
+        return new WorkloadRecord(
+                result.name(),
+                result.state(),
+                begun,
+                result.restore().filter(_ -> result.hasStarted()).map(took -> new Start(begun, took, result.rows())));
+    }
+
+    private WorkloadRecord followedBy(WorkloadRecord next) {
+        boolean staysFailed = hasFailed() && next.state == DrilledWorkload.State.NOT_CHECKED;
+        return new WorkloadRecord(
+                name, staysFailed ? state : next.state, next.tried, next.lastStart.or(() -> lastStart));
+    }
+
+    public boolean hasFailed() {
+        return state == DrilledWorkload.State.FAILED;
+    }
+
+    /** The titles of the columns of a table: workload, state, last start, duration of the restore, and rows. */
+    public static List<LocalizedMessage> columns() {
+        return Stream.of(
+                        EvidenceMessage.COLUMN_WORKLOAD,
+                        EvidenceMessage.COLUMN_DRILL,
+                        EvidenceMessage.COLUMN_STARTED,
+                        EvidenceMessage.COLUMN_RESTORE,
+                        EvidenceMessage.COLUMN_ROWS)
+                .map(LocalizedMessage::of)
+                .toList();
+    }
+
+    /** The entry in JSON output. */
+    public ObjectNode json() {
+        ObjectNode json =
+                Json.object().put("name", name).put("state", state.code()).put("lastTried", tried.toString());
+        lastStart.ifPresent(start -> {
+            json.put("lastStarted", start.time.toString()).put("restoreSeconds", start.restore.toMillis() / 1000.0);
+            start.rows.ifPresent(rows -> json.put("rows", rows));
+        });
+        return json;
+    }
+}

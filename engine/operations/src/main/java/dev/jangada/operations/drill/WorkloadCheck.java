@@ -1,0 +1,169 @@
+package dev.jangada.operations.drill;
+
+import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.evidence.WorkloadRecord;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.drill.report.Check;
+import dev.jangada.drill.report.CheckResult;
+import dev.jangada.drill.report.DrillReport;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.restore.RestoreStorage;
+import dev.jangada.operations.restore.TargetNodes;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.drill.StoredWorkload;
+import dev.jangada.volumes.drill.WorkloadDrill;
+import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeBackup;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The part of a drill that starts the data of workloads in the running cluster. */
+final class WorkloadCheck {
+
+    private final Cluster cluster;
+    private final DrillOptions options;
+    private final RunDrill.Listener listener;
+    private final List<CheckResult> results = new ArrayList<>();
+    private final List<DrilledWorkload> drilled = new ArrayList<>();
+
+    WorkloadCheck(Cluster cluster, DrillOptions options, RunDrill.Listener listener) {
+        this.cluster = cluster;
+        this.options = options;
+        this.listener = listener;
+    }
+
+    /** The result for each workload that was taken. */
+    List<DrilledWorkload> drilled() {
+        return List.copyOf(drilled);
+    }
+
+    /**
+     * Drills the chosen workloads, and adds the statements to a report.
+     *
+     * @throws Problem if the user has named a workload that the backup lacks
+     */
+    DrillReport run(DrillReport report, Repository repository, Backup backup) {
+        if (options.workloads().names().isEmpty()) {
+            boolean hasData = report.results(CheckResult.State.PASSED).stream()
+                    .anyMatch(result -> result.check() == Check.VOLUMES);
+            return hasData
+                    ? report.with(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.WORKLOADS_OFF))
+                    : report;
+        }
+        Optional<Problem> obstacle = Optional.empty();
+        try (ObjectSource objects = cluster.sources().open(SourceName.parse(report.source()))) {
+            drill(objects, repository, backup);
+        } catch (Problem problem) {
+            if (problem.is(DrillOperationMessage.UNKNOWN_WORKLOAD) || Interruption.caused(problem)) {
+                throw problem;
+            }
+            obstacle = Optional.of(
+                    new Problem(problem, ExitCode.FAILED, DrillOperationMessage.WORKLOADS_NOT_RUN, problem));
+        }
+        DrillReport all = report;
+        for (CheckResult result : results) {
+            all = all.with(result);
+        }
+        return obstacle.map(all::stoppedBy).orElse(all);
+    }
+
+    private void drill(ObjectSource objects, Repository repository, Backup backup) {
+        SourceVolumes volumes = SourceVolumes.of(objects).orElseThrow();
+        Map<String, StoredWorkload> stored = StoredWorkload.find(
+                        objects,
+                        Stream.concat(
+                                        volumes.all().values().stream().filter(VolumeBackup::hasFiles),
+                                        volumes.dumps().stream())
+                                .distinct()
+                                .toList())
+                .stream()
+                .collect(Collectors.toMap(StoredWorkload::name, workload -> workload, (one, _) -> one, TreeMap::new));
+        List<WorkloadRecord> history = new DrillSchedule(repository, backup.cluster()).workloads();
+        List<StoredWorkload> chosen = options.workloads().inTurn(List.copyOf(stored.keySet()), history).stream()
+                .map(stored::get)
+                .toList();
+        boolean hasAllObjects = backup.complete() && backup.holds() == Backup.Holds.ALL;
+        // A workload whose volume backup is missing is not gone, but the check of the volumes fails then.
+        history.stream()
+                .map(WorkloadRecord::name)
+                .filter(name -> backup.complete() && !stored.containsKey(name))
+                .forEach(name -> drilled.add(DrilledWorkload.gone(name)));
+        if (chosen.isEmpty()) {
+            results.add(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.NO_WORKLOADS));
+            return;
+        }
+        try (LiveSource live = cluster.sources().openLive(new SourceName.Live(Optional.empty()));
+                var nodes = new TargetNodes(cluster, live, Optional.of(volumes.repository()))) {
+            var drill = new WorkloadDrill(new WorkloadDrill.Context(
+                    new VolumeApi(live),
+                    nodes.hosts(),
+                    RestoreStorage.of(
+                            cluster,
+                            volumes.store(),
+                            volumes.catalog(),
+                            Origin.undo(backup.cluster(), "drill", cluster.tool())),
+                    new SystemDirectories(cluster.settings().volumes().allowHostPaths()),
+                    objects,
+                    hasAllObjects,
+                    cluster.stateFolder(),
+                    listener::onCheckOutput));
+            int waiting = takeTurns(drill, chosen);
+            listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.REMOVING_WORKLOADS));
+            List<String> left = drill.awaitRemoval();
+            if (!left.isEmpty()) {
+                throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
+            }
+            if (options.workloads().isNamed()
+                    && (waiting > 0
+                            || drilled.stream().anyMatch(each -> each.state() == DrilledWorkload.State.NOT_CHECKED))) {
+                throw new Problem(ExitCode.FAILED, DrillOperationMessage.NAMED_WORKLOAD_NOT_STARTED);
+            }
+        }
+    }
+
+    /** Returns how many workloads must wait for the next drill. */
+    private int takeTurns(WorkloadDrill drill, List<StoredWorkload> chosen) {
+        long begun = System.nanoTime();
+        int done = 0;
+        for (StoredWorkload workload : chosen) {
+            Duration left = options.timeout().minusNanos(System.nanoTime() - begun);
+            if (done > 0 && !left.isPositive()) {
+                break;
+            }
+            listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.STARTING_WORKLOAD, workload.name()));
+            WorkloadDrill.Result result = drill.run(workload, left);
+            // It had only the rest of the time, so it keeps its turn and comes first in the next drill.
+            if (result.isOutOfTime() && done > 0 && result.workload().state() == DrilledWorkload.State.NOT_CHECKED) {
+                break;
+            }
+            drilled.add(result.workload());
+            result.checks()
+                    .forEach(check -> results.add(new CheckResult(
+                            Check.WORKLOADS,
+                            CheckResult.State.valueOf(check.state().name()),
+                            check.text().localized())));
+            done++;
+        }
+        int waiting = chosen.size() - done;
+        if (waiting > 0) {
+            results.add(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.WORKLOADS_WAIT, waiting));
+        }
+        return waiting;
+    }
+}

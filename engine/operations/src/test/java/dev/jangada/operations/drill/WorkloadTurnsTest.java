@@ -1,0 +1,130 @@
+package dev.jangada.operations.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.backup.evidence.DrillHistory;
+import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.evidence.DrilledWorkload.State;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.problem.Problem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which workloads drills take, and what their results mean. */
+class WorkloadTurnsTest {
+
+    private static final Instant START = Instant.parse("2026-01-05T04:30:00Z");
+    private static final List<String> ALL =
+            List.of("a/db.statefulset", "a/web.deployment", "b/db.statefulset", "b/files.pod");
+
+    private static Instant day(int number) {
+        return START.plus(Duration.ofDays(number));
+    }
+
+    /** Stores a drill, and returns the history as the repository has it. */
+    private static DrillHistory drill(StoredBackups stored, Backup backup, int day, Map<Integer, State> results) {
+        List<DrilledWorkload> workloads = results.entrySet().stream()
+                .map(each -> new DrilledWorkload(
+                        ALL.get(each.getKey()),
+                        each.getValue(),
+                        Optional.of(Duration.ofSeconds(day)),
+                        OptionalLong.of(7)))
+                .toList();
+        var record = new DrillRecord(
+                "",
+                backup.time(),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                workloads);
+        Evidence.Verdict verdict = results.containsValue(State.FAILED) ? Evidence.Verdict.FAILED : Evidence.Verdict.OK;
+        var store = new EvidenceStore(stored.repository());
+        EvidenceEntry entry = store.add(
+                        Evidence.of(
+                                Evidence.Kind.DRILL,
+                                backup,
+                                day(day),
+                                Duration.ZERO,
+                                verdict,
+                                "test",
+                                Map.of(),
+                                List.of()),
+                        record)
+                .entry();
+        assertThat(store.readDrill(entry).workloads()).containsExactlyInAnyOrderElementsOf(workloads);
+        return new DrillHistory(store.list(Optional.empty()));
+    }
+
+    @Test
+    void onlyTheWorkloadThatFailedClearsItsFailure(@TempDir Path directory) {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            Backup old = stored.backUp(day(0));
+            var _ = drill(stored, old, 1, Map.of(0, State.PASSED));
+            var _ = drill(stored, stored.backUp(day(2)), 2, Map.of(0, State.FAILED, 1, State.FAILED));
+            assertThat(new DrillSchedule(stored.repository(), StoredBackups.CLUSTER)
+                            .dueAt(Duration.ofDays(7), false, false, day(4)))
+                    .as("drills without workloads are not repeated for it")
+                    .isAfter(day(7));
+            assertThat(drill(stored, old, 3, Map.of(0, State.PASSED, 1, State.PASSED))
+                            .workloads())
+                    .allMatch(WorkloadRecord::hasFailed);
+            Backup newer = stored.backUp(day(4));
+            assertThat(drill(stored, newer, 4, Map.of()).failed()).isPresent();
+
+            DrillHistory history = drill(stored, newer, 5, Map.of(0, State.NOT_CHECKED, 1, State.GONE));
+            assertThat(history.failed()).isPresent();
+            assertThat(history.workloads())
+                    .containsExactly(new WorkloadRecord(
+                            ALL.getFirst(),
+                            State.FAILED,
+                            day(5),
+                            Optional.of(new WorkloadRecord.Start(day(1), Duration.ofSeconds(1), OptionalLong.of(7)))));
+
+            assertThat(drill(stored, newer, 6, Map.of(0, State.STARTED)).failed())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void thoseThatHaveWaitedLongestAlternateWithThoseThatHaveFailed(@TempDir Path directory) {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            Backup backup = stored.backUp(day(0));
+            assertThat(WorkloadChoice.ALL.inTurn(
+                            ALL,
+                            drill(stored, backup, 1, Map.of(0, State.PASSED)).workloads()))
+                    .containsExactly(ALL.get(1), ALL.get(2), ALL.get(3), ALL.get(0));
+            assertThat(WorkloadChoice.ALL.inTurn(
+                            ALL,
+                            drill(stored, backup, 2, Map.of(1, State.FAILED, 2, State.FAILED))
+                                    .workloads()))
+                    .containsExactly(ALL.get(1), ALL.get(3), ALL.get(2), ALL.get(0));
+        }
+    }
+
+    @Test
+    void aNameMayLackItsKindOrBeANamespace() {
+        assertThat(WorkloadChoice.parse(List.of("a/db", " b")).inTurn(ALL, List.of()))
+                .containsExactly(ALL.get(0), ALL.get(2), ALL.get(3));
+        assertThat(WorkloadChoice.parse(List.of("All"))).isEqualTo(WorkloadChoice.ALL);
+        assertThatThrownBy(() -> WorkloadChoice.parse(List.of("a/d")).inTurn(ALL, List.of()))
+                .isInstanceOfSatisfying(
+                        Problem.class,
+                        problem -> assertThat(problem.message()).isEqualTo(DrillOperationMessage.UNKNOWN_WORKLOAD));
+    }
+}

@@ -1,0 +1,158 @@
+package dev.jangada.volumes.drill;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.filetree.restore.TreeRestore;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.kube.cluster.restore.VolumeAccess;
+import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ResourceQuantity;
+import dev.jangada.kube.model.sanitize.DrillNamespaces;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.TemporaryObjects;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.mount.VolumePath;
+import dev.jangada.volumes.mount.VolumeSource;
+import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.store.VolumeBackup;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The temporary namespace with the copy of one workload. Call its methods in their order here. Closing it deletes everything. */
+final class DrillNamespace implements AutoCloseable {
+
+    private final WorkloadDrill.Context context;
+    private final VolumeApi api;
+    private final StoredWorkload workload;
+    private final Duration limit;
+    private final Statements statements;
+    private final ObjectNode namespace = TemporaryObjects.named(VolumeApi.NAMESPACE, "", DrillNamespaces.PREFIX);
+    private final DrillPodSpec spec;
+    private final TemporaryObjects temporary;
+    private final Map<String, VolumeAccess.OpenVolume> volumes = new HashMap<>();
+    private @Nullable DrillPod pod;
+    private @Nullable DrillNode node;
+
+    /**
+     * Creates nothing in the cluster yet.
+     *
+     * @param postgres see {@link DrillPodSpec}
+     */
+    DrillNamespace(
+            WorkloadDrill.Context context,
+            StoredWorkload workload,
+            Optional<String> postgres,
+            Duration limit,
+            Statements statements) {
+        this.context = context;
+        this.api = context.api();
+        this.workload = workload;
+        this.limit = limit;
+        this.statements = statements;
+        this.spec =
+                new DrillPodSpec(workload, new DrillVolumes(api, context.objects()).claims(workload, name()), postgres);
+        this.temporary = new TemporaryObjects(
+                api, context.stateFolder(), context.storage().warnings());
+    }
+
+    String name() {
+        return VolumeApi.name(namespace);
+    }
+
+    /**
+     * Creates the namespace and its objects, and waits until the empty volumes are mounted.
+     *
+     * @param bytes how much data they will get
+     */
+    void create(long bytes) {
+        namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "baseline");
+        var _ = temporary.create(VolumeApi.NAMESPACE, namespace);
+        var _ = api.create(VolumeApi.NETWORK_POLICY, denyAll());
+        ObjectNode manifest = spec.manifest(name(), context.hosts(), limit);
+        // Without its PVCs and Secrets, the Pod cannot start before it has been checked.
+        ObjectNode admitted = api.refresh(VolumeApi.POD, temporary.create(VolumeApi.POD, manifest))
+                .orElseThrow(() -> new Problem(ExitCode.FAILED, WorkloadMessage.POD_ENDED, "deleted"));
+        PodIsolation.addition(manifest, admitted).ifPresent(field -> {
+            throw new Problem(ExitCode.REFUSED, WorkloadMessage.CHANGED_BY_ADMISSION, field);
+        });
+        PodConfiguration.copy(
+                context.objects(),
+                workload.namespace(),
+                manifest,
+                api,
+                context.hasAllObjects() ? ExitCode.CORRUPT : ExitCode.FAILED);
+        spec.claims().values().forEach(claim -> temporary.create(VolumeApi.PVC, claim));
+        var waiting = new DrillPod(api, workload, admitted, statements::print);
+        DrillNode found = waiting.awaitGate(context.hosts(), spec.claims().values());
+        spec.claims().forEach((name, claim) -> volumes.put(name, open(waiting, found, claim, bytes)));
+        pod = waiting;
+        node = found;
+    }
+
+    /** A second line of defense, where the network plugin enforces it. */
+    private ObjectNode denyAll() {
+        ObjectNode policy = TemporaryObjects.named(VolumeApi.NETWORK_POLICY, name(), "deny-all");
+        policy.withObject("/spec/podSelector");
+        policy.withArray("/spec/policyTypes").add("Ingress").add("Egress");
+        return policy;
+    }
+
+    private VolumeAccess.OpenVolume open(DrillPod mounting, DrillNode host, ObjectNode manifest, long bytes) {
+        ObjectNode claim = api.get(VolumeApi.PVC, name(), VolumeApi.name(manifest))
+                .orElseThrow(() -> new Problem(ExitCode.FAILED, WorkloadMessage.POD_ENDED, "deleted"));
+        String volumeName = claim.at("/spec/volumeName").asText();
+        ObjectNode volume = api.get(VolumeApi.PV, "", volumeName)
+                .filter(bound -> TemporaryObjects.isProvisionedFor(bound, claim))
+                .orElseThrow(() -> new Problem(ExitCode.REFUSED, WorkloadMessage.VOLUME_NOT_NEW, volumeName));
+        VolumePath path = VolumePath.ofPod(context.hosts(), mounting.object(), volume, context.system());
+        if (!TreeRestore.isEmpty(path.location(VolumeSource.of(volume), ExcludedPaths.NONE)
+                .directory(path.host().root()))) {
+            // Without its provisioner's mark, it is retained by this run and by those that clean up after it.
+            ObjectNode patch = Json.object();
+            patch.withObject("/metadata/annotations").putNull(TemporaryObjects.PROVISIONED_BY);
+            patch.putObject("spec").put("persistentVolumeReclaimPolicy", "Retain");
+            api.patch(VolumeApi.PV, "", volumeName, patch);
+            throw new Problem(ExitCode.REFUSED, WorkloadMessage.VOLUME_NOT_NEW, volumeName);
+        }
+        host.requireSpace(
+                path,
+                ResourceQuantity.parse(volume.at("/spec/capacity/storage").asText())
+                        .map(BigDecimal::longValue)
+                        .orElse(0L),
+                bytes);
+        return new NodeVolumes(api.live(), context.hosts(), context.system(), false, context.storage())
+                .open(KubeObject.of(mounting.object()), KubeObject.of(claim), KubeObject.of(volume));
+    }
+
+    /** Writes the backup of a PVC into its copy. */
+    void fill(String claim, VolumeBackup backup) {
+        Objects.requireNonNull(volumes.get(claim))
+                .write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {});
+    }
+
+    /** Cuts the network of the Pod, and lets its application start. */
+    DataCheck start(Duration startLimit) {
+        Objects.requireNonNull(node).isolateAndStart();
+        return new DataCheck(
+                PodExec.of(api.live()), workload, Objects.requireNonNull(pod), node, startLimit, statements);
+    }
+
+    /** Says which images were not pulled. */
+    void noteImages() {
+        spec.imagesWithoutPull().forEach(image -> statements.notChecked(WorkloadMessage.IMAGE_ONLY_ON_NODE, image));
+    }
+
+    /** Does not wait, so that Kubernetes removes it while the next workload is restored. */
+    @Override
+    public void close() {
+        temporary.closeWithoutWaiting();
+    }
+}

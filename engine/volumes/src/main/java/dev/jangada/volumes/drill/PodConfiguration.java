@@ -1,0 +1,80 @@
+package dev.jangada.volumes.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.VolumeApi;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Copies of the Secrets and ConfigMaps that a Pod refers to. */
+final class PodConfiguration {
+
+    private static final String ROOT_CA = "kube-root-ca.crt";
+
+    private record Reference(ResourceKind kind, String name, boolean isOptional) {}
+
+    private PodConfiguration() {}
+
+    /**
+     * Creates the copies in the namespace of a manifest.
+     *
+     * @param from the namespace in the backup
+     * @param ifMissing the exit code if the backup lacks an object that the Pod needs
+     */
+    static void copy(ObjectSource objects, String from, JsonNode manifest, VolumeApi api, ExitCode ifMissing) {
+        var done = new HashSet<List<Object>>();
+        for (Reference reference : references(manifest)) {
+            Optional<KubeObject> found = objects.kinds()
+                    .find(reference.kind.groupKind())
+                    .flatMap(kind -> objects.get(kind, from, reference.name));
+            // Kubernetes creates it in every namespace.
+            if (reference.kind.equals(VolumeApi.CONFIG_MAP) && reference.name.equals(ROOT_CA)) {
+                continue;
+            }
+            if (found.isEmpty() && !reference.isOptional) {
+                throw new Problem(
+                        ifMissing, WorkloadMessage.OBJECT_NOT_IN_BACKUP, reference.kind.kind(), reference.name);
+            }
+            if (found.isPresent() && done.add(List.of(reference.kind, reference.name))) {
+                var _ = api.create(reference.kind, copyOf(found.get(), VolumeApi.namespace(manifest)));
+            }
+        }
+    }
+
+    private static ObjectNode copyOf(KubeObject original, String namespace) {
+        ObjectNode copy = original.tree().retain("apiVersion", "kind", "type", "data", "binaryData");
+        copy.putObject("metadata").put("namespace", namespace).put("name", original.name());
+        if (copy.path("type").asText().equals("kubernetes.io/service-account-token")) {
+            copy.put("type", "Opaque").withObjectProperty("data").put("token", "");
+        }
+        return copy;
+    }
+
+    private static List<Reference> references(JsonNode pod) {
+        var found = new ArrayList<Reference>();
+        JsonNode spec = pod.path("spec");
+        BiConsumer<ResourceKind, String> add = (kind, field) -> spec.findValues(field)
+                .forEach(reference -> found.add(new Reference(
+                        kind,
+                        reference
+                                .path("secretName")
+                                .asText(reference.path("name").asText()),
+                        reference.path("optional").asBoolean())));
+        Stream.of("secret", "secretRef", "secretKeyRef").forEach(field -> add.accept(VolumeApi.SECRET, field));
+        Stream.of("configMap", "configMapRef", "configMapKeyRef")
+                .forEach(field -> add.accept(VolumeApi.CONFIG_MAP, field));
+        spec.path("imagePullSecrets")
+                .forEach(secret -> found.add(
+                        new Reference(VolumeApi.SECRET, secret.path("name").asText(), true)));
+        return found;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.jangada.volumes.drill;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.NodeType;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A database in the files of a volume backup. A drill must find the same one running.
+ *
+ * @param path in the PVC: the data directory, or the file of SQLite
+ * @param identity the system identifier of PostgreSQL; empty for other kinds
+ */
+record StoredDatabase(DatabaseKind kind, String claim, String path, String identity) {
+
+    /** The search goes level by level, and databases are near the top. */
+    private static final int MAX_DIRECTORIES = 2000;
+
+    private static final int MAX_SQLITE_HEADERS = 200;
+    private static final int MAX_SQLITE_DATABASES = 20;
+    private static final int SQLITE_MIN_PAGE_BYTES = 512;
+
+    /** The databases that a drill can check in the volumes of a workload. */
+    static List<StoredDatabase> find(StoredWorkload workload, VolumeStore store) {
+        var found = new ArrayList<StoredDatabase>();
+        workload.files()
+                .forEach((claim, backup) ->
+                        found.addAll(find(claim, store.content(backup).files(), backup)));
+        return found;
+    }
+
+    private static List<StoredDatabase> find(String claim, StoredTree files, VolumeBackup backup) {
+        var found = new ArrayList<StoredDatabase>();
+        var candidates = new ArrayList<String>();
+        var directories = new ArrayDeque<>(List.of(""));
+        for (int read = 0; read < MAX_DIRECTORIES && !directories.isEmpty(); read++) {
+            String directory = directories.remove();
+            Optional<StoredDatabase> server = serverIn(claim, files, directory);
+            if (server.isPresent()) {
+                found.add(server.get());
+                continue;
+            }
+            files.list(directory, node -> {
+                String path = directory + "/" + node.name();
+                if (node.type() == NodeType.DIRECTORY && directories.size() < MAX_DIRECTORIES) {
+                    directories.add(path);
+                } else if (candidates.size() < MAX_SQLITE_HEADERS && mayBeSqlite(node, backup)) {
+                    candidates.add(path);
+                }
+            });
+        }
+        byte[] header = DatabaseKind.SQLITE_HEADER.getBytes(StandardCharsets.US_ASCII);
+        candidates.stream()
+                .filter(path -> Arrays.equals(header, head(files, path, header.length)))
+                .limit(MAX_SQLITE_DATABASES)
+                .forEach(path -> found.add(new StoredDatabase(DatabaseKind.SQLITE, claim, path, "")));
+        return found;
+    }
+
+    private static boolean mayBeSqlite(Node node, VolumeBackup backup) {
+        return node.type() == NodeType.FILE
+                && node.size() > 0
+                && (node.name().matches(".+\\.(db|sqlite3?)")
+                        || (node.size() % SQLITE_MIN_PAGE_BYTES == 0
+                                && backup.summary().database().equals(Optional.of(DatabaseKind.SQLITE.title()))));
+    }
+
+    private static Optional<StoredDatabase> serverIn(String claim, StoredTree files, String directory) {
+        Predicate<String> has = name -> files.find(directory + "/" + name)
+                .filter(node -> node.type() == NodeType.FILE)
+                .isPresent();
+        if (has.test("PG_VERSION") && has.test("global/pg_control")) {
+            // Source: ControlFileData in PostgreSQL's pg_control.h. It has the byte order of the machine.
+            byte[] first = Arrays.copyOf(head(files, directory + "/global/pg_control", Long.BYTES), Long.BYTES);
+            long identity =
+                    ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong();
+            return Optional.of(new StoredDatabase(DatabaseKind.POSTGRESQL, claim, directory, Long.toString(identity)));
+        }
+        if (has.test("ibdata1")) {
+            return Optional.of(new StoredDatabase(DatabaseKind.MYSQL, claim, directory, ""));
+        }
+        return Optional.of(new StoredDatabase(DatabaseKind.MONGODB, claim, directory, ""))
+                .filter(_ -> has.test("WiredTiger"));
+    }
+
+    private static byte[] head(StoredTree files, String path, int bytes) {
+        try (InputStream in = files.read(path)) {
+            return in.readNBytes(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package dev.jangada.volumes.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.files.UserText;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.sanitize.NeededStatus;
+import dev.jangada.problem.OnOff;
+import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.exec.WorkloadName;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.TemporaryObjects;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A workload as a backup has it: one of its running Pods, with the data of that Pod.
+ *
+ * @param name {@code NAMESPACE/NAME.KIND}
+ * @param files the volume backups, by the name of the PVC. A PVC without one is missing here
+ */
+public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup> files, Optional<VolumeBackup> dump) {
+
+    /** With a value such as {@code false}, keeps drills from starting a Pod. */
+    private static final String SWITCH_ANNOTATION = "jangada.dev/drill";
+
+    /**
+     * Finds the workloads that have backed-up data, sorted by name.
+     *
+     * @param data the volume backups and dumps that belong to the objects
+     */
+    public static List<StoredWorkload> find(ObjectSource objects, Collection<VolumeBackup> data) {
+        Map<VolumeName, VolumeBackup> byName =
+                data.stream().collect(Collectors.toMap(VolumeBackup::name, each -> each));
+        var found = new ConcurrentSkipListMap<String, StoredWorkload>();
+        objects.kinds().find(PodTemplates.POD).ifPresent(kind -> {
+            var _ = objects.read(
+                    kind,
+                    Selection.ALL,
+                    pod -> of(pod.tree(), byName)
+                            .ifPresent(workload -> found.merge(workload.name, workload, StoredWorkload::preferred)));
+        });
+        return List.copyOf(found.values());
+    }
+
+    private static Optional<StoredWorkload> of(JsonNode pod, Map<VolumeName, VolumeBackup> data) {
+        String controller = WorkloadName.ofController(pod);
+        boolean isWanted = OnOff.parse(UserText.trimmed(VolumeApi.annotation(pod, SWITCH_ANNOTATION)))
+                .orElse(true);
+        // A Job would do its work again, and then end.
+        if (!isWanted || !Pods.isRunning(pod) || TemporaryObjects.isTemporary(pod) || controller.endsWith(".job")) {
+            return Optional.empty();
+        }
+        String namespace = VolumeApi.namespace(pod);
+        Function<String, Optional<VolumeBackup>> stored =
+                name -> Optional.ofNullable(data.get(new VolumeName(namespace, name)));
+        var files = new TreeMap<String, VolumeBackup>();
+        Pods.claims(pod)
+                .values()
+                .forEach(claim -> stored.apply(claim)
+                        .filter(VolumeBackup::hasFiles)
+                        .ifPresent(backup -> files.put(claim, backup)));
+        Optional<VolumeBackup> dump = stored.apply(WorkloadName.ofPod(VolumeApi.name(pod)))
+                .or(() -> stored.apply(controller))
+                .filter(backup -> backup.dumps() > 0);
+        return files.isEmpty() && dump.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StoredWorkload(namespace + "/" + controller, pod, files, dump));
+    }
+
+    /** The primary of a replicated database has the newest data. */
+    private static StoredWorkload preferred(StoredWorkload one, StoredWorkload other) {
+        return Collections.min(
+                List.of(one, other),
+                Comparator.comparing((StoredWorkload each) -> each.pod
+                                .at("/metadata/labels")
+                                .valueStream()
+                                .noneMatch(label -> label.asText().matches("primary|master")))
+                        .thenComparing(each -> VolumeApi.name(each.pod)));
+    }
+
+    String namespace() {
+        return VolumeApi.namespace(pod);
+    }
+
+    /** Whether files changed while they were copied. */
+    boolean isLive() {
+        return files.values().stream().anyMatch(backup -> backup.summary().consistency() == Consistency.LIVE);
+    }
+
+    /** The size of the files. */
+    long bytes() {
+        return files.values().stream()
+                .mapToLong(backup -> backup.summary().bytes())
+                .sum();
+    }
+
+    /** The containers that have a PVC, or all if none has. The others are helpers, which may fail without a network. */
+    List<JsonNode> mainContainers() {
+        Set<String> volumes = Pods.claims(pod).keySet();
+        List<JsonNode> all = pod.at("/spec/containers").valueStream().toList();
+        List<JsonNode> withData = all.stream()
+                .filter(container -> container.path("volumeMounts").findValuesAsText("name").stream()
+                        .anyMatch(volumes::contains))
+                .toList();
+        return withData.isEmpty() ? all : withData;
+    }
+
+    /** The main container that most likely runs a database. */
+    JsonNode containerOf(DatabaseKind kind) {
+        return Database.of(new DatabaseFile(kind, ""))
+                .containers(pod)
+                .filter(mainContainers()::contains)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Where a container has a path of a PVC; empty if it does not mount that part of the volume, or if a variable names the part. */
+    Optional<String> pathIn(JsonNode container, String claim, String path) {
+        Map<String, String> claims = Pods.claims(pod);
+        List<String> names = StoredTree.names(path);
+        for (JsonNode mount : container.path("volumeMounts")) {
+            List<String> part = StoredTree.names(mount.path("subPath").asText(""));
+            if (claim.equals(claims.get(mount.path("name").asText()))
+                    && !mount.has("subPathExpr")
+                    && Collections.indexOfSubList(names, part) == 0) {
+                return Optional.of(Stream.concat(
+                                Stream.of(mount.path("mountPath").asText()),
+                                names.stream().skip(part.size()))
+                        .collect(Collectors.joining("/")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether its program talks to the API server before it starts the database, as those of operators and Patroni do. */
+    boolean needsOperator() {
+        return PodTemplates.controller(KubeObject.of((ObjectNode) pod))
+                        .filter(owner -> NeededStatus.isCustom(owner.groupKind()))
+                        .isPresent()
+                || mainContainers().stream()
+                        .flatMap(container -> container.path("env").valueStream())
+                        .anyMatch(variable -> variable.path("name").asText().matches("(PATRONI|SPILO)_.*"));
+    }
+}

@@ -1,0 +1,238 @@
+package dev.jangada.volumes.drill;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.concurrent.Background;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.Selection;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.exec.LoadableDump;
+import dev.jangada.volumes.mount.Leftovers;
+import dev.jangada.volumes.mount.NodeHosts;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.store.VolumeStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/** Restores the data of workloads into temporary namespaces, starts and checks it there, and removes everything. Not thread-safe. */
+public final class WorkloadDrill {
+
+    /** When the kubelet ends the Pod of a drill that was killed, at the latest. */
+    static final Duration MAX_POD_LIFETIME = Duration.ofDays(7);
+
+    /** An application gets this time to start, or as long as its restore took. */
+    private static final Duration MIN_START_LIMIT = Duration.ofMinutes(10);
+
+    /** Indexes and the log make a database larger than its dump. */
+    private static final int DUMP_GROWTH = 3;
+
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(2);
+
+    /**
+     * What a drill works with. The caller closes all of it.
+     *
+     * @param objects the backup
+     * @param hasAllObjects whether an object that the backup lacks was missing in the cluster
+     * @param output receives logs and the output of commands, which may contain secrets
+     */
+    public record Context(
+            VolumeApi api,
+            NodeHosts hosts,
+            NodeVolumes.Storage storage,
+            SystemDirectories system,
+            ObjectSource objects,
+            boolean hasAllObjects,
+            Path stateFolder,
+            Consumer<String> output) {}
+
+    /**
+     * The result for one workload.
+     *
+     * @param isOutOfTime whether the time limit has ended it
+     */
+    public record Result(DrilledWorkload workload, List<DrillRecord.Check> checks, boolean isOutOfTime) {}
+
+    private final Context context;
+    private final VolumeApi api;
+    private final VolumeStore store;
+    private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
+
+    /** Removes what killed drills have left. */
+    public WorkloadDrill(Context context) {
+        this.context = context;
+        this.api = context.api();
+        this.store = context.storage().store();
+        var _ = Leftovers.remove(
+                api, context.stateFolder(), Selection.ALL, context.storage().warnings());
+    }
+
+    /** Drills one workload. Whatever goes wrong is part of the result. */
+    public Result run(StoredWorkload workload, Duration limit) {
+        var statements = new Statements(workload.name(), context.output());
+        boolean isOutOfTime;
+        try (Background<Boolean> work = Background.start(() -> {
+            drill(workload, limit, statements);
+            return true;
+        })) {
+            Backoff.Pauses pauses = Backoff.doubling(Duration.ofMillis(100), Duration.ofMillis(100))
+                    .withLimit(limit)
+                    .start();
+            while (!work.isDone() && !pauses.isOver()) {
+                pauses.sleep();
+            }
+            isOutOfTime = !work.isDone() || !work.await();
+        }
+        if (isOutOfTime) {
+            statements.unknown(WorkloadMessage.OUT_OF_TIME);
+        }
+        return statements.result(isOutOfTime);
+    }
+
+    private void drill(StoredWorkload workload, Duration limit, Statements statements) {
+        attempt(statements, () -> {
+            PodIsolation.obstacle(workload.pod()).ifPresent(field -> {
+                throw new Problem(ExitCode.REFUSED, WorkloadMessage.CANNOT_BE_ISOLATED, field);
+            });
+            Optional<LoadableDump> dump = workload.dump().flatMap(backup -> LoadableDump.of(store, backup));
+            if (dump.isEmpty() && workload.dump().isPresent()) {
+                statements.notChecked(WorkloadMessage.DUMP_NOT_LOADABLE);
+            }
+            // A recovery would load the dump instead of trusting such files.
+            if (!workload.files().isEmpty() && (dump.isEmpty() || !workload.isLive())) {
+                attempt(statements, () -> startFiles(workload, limit, statements));
+            }
+            dump.ifPresent(found -> loadDump(workload, found, limit, statements));
+        });
+    }
+
+    private static void attempt(Statements statements, Runnable work) {
+        try {
+            work.run();
+        } catch (Problem problem) {
+            if (Interruption.caused(problem) || Thread.currentThread().isInterrupted()) {
+                throw problem;
+            }
+            statements.stopped(problem);
+        }
+    }
+
+    private void startFiles(StoredWorkload workload, Duration limit, Statements statements) {
+        List<StoredDatabase> databases = StoredDatabase.find(workload, store);
+        requireData(workload, databases);
+        Optional<String> postgres = databases.stream()
+                .filter(database -> database.kind() == DatabaseKind.POSTGRESQL && workload.needsOperator())
+                .flatMap(database ->
+                        workload
+                                .pathIn(workload.containerOf(database.kind()), database.claim(), database.path())
+                                .stream())
+                .findFirst();
+        if (postgres.isEmpty()) {
+            requireOwnProgram(workload);
+        }
+        try (DrillNamespace copy = open(workload, postgres, limit, statements)) {
+            long begun = System.nanoTime();
+            copy.create(workload.bytes());
+            workload.files().forEach(copy::fill);
+            Duration took = Duration.ofNanos(System.nanoTime() - begun);
+            copy.start(Collections.max(List.of(MIN_START_LIMIT, took))).ofFiles(databases);
+            statements.started(WorkloadMessage.FILES_STARTED, workload.bytes(), took);
+            copy.noteImages();
+        }
+        if (workload.isLive()) {
+            statements.unknown(WorkloadMessage.COPIED_LIVE);
+        }
+        Pods.claims(workload.pod()).values().stream()
+                .filter(claim -> !workload.files().containsKey(claim))
+                .distinct()
+                .forEach(claim -> statements.notChecked(WorkloadMessage.PVC_WITHOUT_BACKUP, claim));
+    }
+
+    /** An entry point would fill an empty directory, and the application would look healthy. */
+    private static void requireData(StoredWorkload workload, List<StoredDatabase> databases) {
+        if (workload.files().values().stream()
+                .allMatch(backup -> backup.summary().files() == 0)) {
+            throw new Problem(
+                    ExitCode.CORRUPT,
+                    WorkloadMessage.BACKUP_IS_EMPTY,
+                    String.join(", ", workload.files().keySet()));
+        }
+        workload.mainContainers().stream()
+                .flatMap(container -> Database.ofImage(Pods.imageName(container)).stream())
+                .filter(image ->
+                        image.hasOwnMethod() && databases.stream().noneMatch(found -> found.kind() == image.kind()))
+                .findFirst()
+                .ifPresent(image -> {
+                    throw new Problem(ExitCode.CORRUPT, WorkloadMessage.NO_DATABASE_FILES, image.product());
+                });
+    }
+
+    private static void requireOwnProgram(StoredWorkload workload) {
+        if (workload.needsOperator()) {
+            throw new Problem(ExitCode.REFUSED, WorkloadMessage.NEEDS_OPERATOR);
+        }
+    }
+
+    private void loadDump(StoredWorkload workload, LoadableDump dump, Duration limit, Statements statements) {
+        requireOwnProgram(workload);
+        try (DrillNamespace copy = open(workload, Optional.empty(), limit, statements)) {
+            long begun = System.nanoTime();
+            copy.create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
+            var took = new AtomicReference<>(Duration.ZERO);
+            copy.start(MIN_START_LIMIT).ofDump(dump.format(), container -> {
+                dump.load(PodExec.of(api.live()), container, (_, _) -> {});
+                took.set(Duration.ofNanos(System.nanoTime() - begun));
+            });
+            statements.started(WorkloadMessage.DUMP_LOADED, dump.bytes(), Objects.requireNonNull(took.get()));
+        }
+    }
+
+    private DrillNamespace open(
+            StoredWorkload workload, Optional<String> postgres, Duration limit, Statements statements) {
+        var copy = new DrillNamespace(context, workload, postgres, limit, statements);
+        namespaces.add(copy.name());
+        return copy;
+    }
+
+    /**
+     * Waits until the volumes of all drills so far are deleted. Kubernetes needs no help to finish their namespaces.
+     *
+     * @return the PersistentVolumes that remain, also from earlier drills
+     */
+    public List<String> awaitRemoval() {
+        Backoff.Pauses pauses = DrillPod.pauses(REMOVAL_TIMEOUT);
+        while (true) {
+            List<ObjectNode> volumes = Leftovers.releaseDrillVolumes(api);
+            if (pauses.isOver()
+                    || volumes.stream()
+                            .noneMatch(volume -> namespaces.contains(
+                                    volume.at("/spec/claimRef/namespace").asText()))) {
+                return volumes.stream()
+                        .filter(volume -> namespaces.contains(
+                                        volume.at("/spec/claimRef/namespace").asText())
+                                || !volume.at("/status/phase").asText().equals("Bound"))
+                        .map(VolumeApi::name)
+                        .sorted()
+                        .toList();
+            }
+            pauses.sleep();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.jangada.volumes.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.model.Json;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PodIsolationTest {
+
+    private static JsonNode pod(String spec) throws IOException {
+        return Json.mapper().readTree(("{'spec': {" + spec + "}}").replace('\'', '"'));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            hostNetwork      | 'hostNetwork': true
+            hostPID          | 'hostPID': true
+            runtimeClassName | 'runtimeClassName': 'gvisor'
+            hostPath         | 'volumes': [{'name': 'a', 'hostPath': {'path': '/data'}}]
+            nfs              | 'volumes': [{'name': 'a', 'nfs': {}}]
+            ofTheFuture      | 'volumes': [{'name': 'a', 'ofTheFuture': {}}]
+            privileged       | 'initContainers': [{'securityContext': {'privileged': true}}]
+            NET_ADMIN        | 'containers': [{'securityContext': {'capabilities': {'add': ['CHOWN', 'NET_ADMIN']}}}]
+            volumeDevices    | 'containers': [{'volumeDevices': [{}]}]
+            nvidia.com/gpu   | 'containers': [{'resources': {'limits': {'cpu': '1', 'nvidia.com/gpu': '1'}}}]
+            """)
+    void whatLeadsToTheNodeOrToExistingDataIsNamed(String field, String spec) throws IOException {
+        assertThat(PodIsolation.obstacle(pod(spec))).contains(field);
+    }
+
+    @Test
+    void whatAdmissionAddsIsNoticed() throws IOException {
+        String plain =
+                "'hostNetwork': false, 'initContainers': [{'name': 'gate'}], 'volumes': [{'name': 'a', 'emptyDir': {}}]";
+        assertThat(PodIsolation.addition(pod(plain), pod(plain + ", 'priority': 0")))
+                .isEmpty();
+        assertThat(PodIsolation.addition(
+                        pod(plain), pod(plain.replace("[{'name': 'gate'", "[{'name': 'mesh'}, {'name': 'gate'"))))
+                .contains("initContainers");
+        assertThat(PodIsolation.addition(
+                        pod(plain),
+                        pod(plain.replace(
+                                "'emptyDir': {}", "'projected': {'sources': [{'serviceAccountToken': {}}]}"))))
+                .contains("serviceAccountToken");
+        assertThat(PodIsolation.addition(pod(plain), pod(plain.replace("false", "true"))))
+                .contains("hostNetwork");
+    }
+}
