@@ -48,29 +48,17 @@ public record CloudNativePg(VolumeLab lab) {
 
     /** Keeps the operator from acting while its webhooks still respond, or lets it act again. */
     public void holdBack(boolean isHeld) {
-        // Only the leader reconciles, and every replica serves the webhooks.
+        // Only the leader reconciles, and every replica serves the webhooks. A leader that ends gives up its Lease.
+        String timeout = "--timeout=" + TIMEOUT.toSeconds() + "s";
+        lab.kubectl("scale", DEPLOYMENT, "-n", NAMESPACE, "--replicas=0");
+        lab.kubectl("wait", "pods", "--all", "--for=delete", "-n", NAMESPACE, timeout);
         String lease =
                 lab.kubectl("get", "leases", "-n", NAMESPACE, "--output=name").strip();
-        lab.kubectl(
-                "patch",
-                lease,
-                "-n",
-                NAMESPACE,
-                "--type=merge",
-                "--patch",
-                "{\"spec\": {\"holderIdentity\": \"%s\", \"leaseDurationSeconds\": %d}}"
-                        .formatted(isHeld ? "nobody" : "", isHeld ? 3600 : 1));
-        if (isHeld) {
-            lab.kubectl("delete", "pods", "--all", "-n", NAMESPACE);
-            lab.kubectl(
-                    "wait",
-                    "pods",
-                    "--all",
-                    "--for=condition=Ready",
-                    "-n",
-                    NAMESPACE,
-                    "--timeout=" + TIMEOUT.toSeconds() + "s");
-        }
+        String holder = "{\"spec\": {\"holderIdentity\": \"%s\", \"leaseDurationSeconds\": 3600}}"
+                .formatted(isHeld ? "nobody" : "");
+        lab.kubectl("patch", lease, "-n", NAMESPACE, "--type=merge", "--patch", holder);
+        lab.kubectl("scale", DEPLOYMENT, "-n", NAMESPACE, "--replicas=1");
+        lab.kubectl("rollout", "status", DEPLOYMENT, "-n", NAMESPACE, timeout);
     }
 
     /** Creates the database, and starts transfers between its accounts. */

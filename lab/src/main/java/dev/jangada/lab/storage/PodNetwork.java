@@ -20,7 +20,7 @@ public final class PodNetwork {
     public static void install(VolumeLab lab) {
         SystemdHost host = lab.cluster().host("node1");
         String archive =
-                "tar -C \"$0\" -c usr/lib/cni/ptp usr/lib/cni/host-local usr/sbin/nft usr/lib/*-linux-gnu | base64";
+                "cd \"$0\" && tar -c usr/lib/cni/ptp usr/lib/cni/host-local usr/sbin/nft usr/lib/*-linux-gnu | base64";
         String files = CommandResult.of(
                         List.of("sh", "-c", archive, Parts.path("pod-network").toString()), new byte[0])
                 .orFail();

@@ -226,7 +226,7 @@ final class WorkloadDrillTest {
 
         JsonNode drill = lastDrill();
         String report = run("backup", "evidence", "--drill=latest").out();
-        run("backup", "evidence", "--drill=latest", "--lang=pt-BR");
+
         assertThat(night.code()).isZero();
         assertThat(outcomes(drill))
                 .isEqualTo(Map.of(
@@ -305,7 +305,8 @@ final class WorkloadDrillTest {
                 .containsEntry("elsewhere/db.statefulset", "failed: other-database")
                 .containsEntry("shop/db.statefulset", "gone:");
         assertThat(receiver.requests().stream().map(FakeReceiver.Request::body))
-                .anyMatch(body -> body.contains("drill-failed") && body.contains("db.statefulset"));
+                .anyMatch(body -> Stream.of("drill-failed", "faults/db", "faults/empty", "faults/gone")
+                        .allMatch(body::contains));
         assertThat(receiver.requests()).noneMatch(request -> request.body().contains("drill-jangada"));
         assertThat(run("backup", "drill", "--workloads=none").code()).isZero();
         assertThat(run("status").out())

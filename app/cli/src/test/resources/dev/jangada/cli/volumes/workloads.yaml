@@ -67,7 +67,7 @@ items:
         metadata:
           labels: {app: wiki}
           annotations:
-            jangada.dev/drill-check: 'echo "reached: [$(cat /sockets/reached)], token: [$(ls /run/secrets/kubernetes.io/serviceaccount /var/run/secrets/kubernetes.io/serviceaccount 2>/dev/null)]"'
+            jangada.dev/drill-check: 'echo "reached: [$(cat /sockets/reached)], token: [$(ls /var/run/secrets/kubernetes.io/serviceaccount)]"'
         spec:
           terminationGracePeriodSeconds: 1
           initContainers:
@@ -135,8 +135,11 @@ metadata: {name: wiki}
 data:
   call: |
     for target in '${database} 5432' '10.96.0.1 443' '${mail} 25'; do
-      if echo "HELO $ADDRESS" | timeout 5 nc -w 3 $target >/dev/null; then echo "$target" >>/sockets/reached; fi
+      if python3 /config/hello.py $target "$ADDRESS"; then echo "$target" >>/sockets/reached; fi
     done
+  hello.py: |
+    import socket, sys
+    socket.create_connection((sys.argv[1], int(sys.argv[2])), 5).sendall(f"HELO {sys.argv[3]}\n".encode())
   pages.py: |
     import sqlite3
     sqlite3.connect("/data/pages").executescript("""CREATE TABLE IF NOT EXISTS pages AS

@@ -2,7 +2,9 @@ package dev.jangada.backup.status;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +21,9 @@ final class DrillFindings {
 
     static List<StatusFinding> of(DrillStatus drills, Instant now, NextCommand next) {
         var findings = new ArrayList<StatusFinding>();
-        drills.failed().ifPresent(one -> findings.add(about(one, FindingType.DRILL_FAILED, next)));
+        drills.failed()
+                .ifPresent(one -> findings.add(
+                        about(withWorkloads(one, drills.failedWorkloads()), FindingType.DRILL_FAILED, next)));
         drills.olderFailed().ifPresent(one -> findings.add(about(one, FindingType.OLDER_DRILL_FAILED, next)));
         drills.notRun()
                 .filter(one ->
@@ -39,6 +43,18 @@ final class DrillFindings {
                     FindingType.DRILL_TOO_OLD, Duration.between(since, now).toDays(), drill));
         }
         return findings;
+    }
+
+    /** The reason is only the first finding, and a drill without these workloads would pass in vain. */
+    private static DrillStatus.Outcome withWorkloads(DrillStatus.Outcome failure, List<String> workloads) {
+        return workloads.isEmpty()
+                ? failure
+                : new DrillStatus.Outcome(
+                        failure.drill(),
+                        Remark.of(LocalizedMessage.of(
+                                StatusMessage.WORKLOADS_FAILED,
+                                failure.reason().localized(),
+                                String.join(",", workloads))));
     }
 
     private static StatusFinding about(DrillStatus.Outcome outcome, FindingType type, NextCommand next) {

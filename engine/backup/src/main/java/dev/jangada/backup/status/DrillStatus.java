@@ -81,6 +81,14 @@ public record DrillStatus(
                 history.workloads());
     }
 
+    /** The names of the workloads whose data has not started since it failed. */
+    public List<String> failedWorkloads() {
+        return workloads.stream()
+                .filter(WorkloadRecord::hasFailed)
+                .map(WorkloadRecord::name)
+                .toList();
+    }
+
     /** Whether drills are scheduled, or one was ever tried. */
     public boolean isUsed() {
         return maxAge.isPresent() || last.isPresent();

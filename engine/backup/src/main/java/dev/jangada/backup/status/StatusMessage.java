@@ -149,6 +149,7 @@ enum StatusMessage implements Message {
     RECOVERY_UNKNOWN,
     DRILL_FAILED,
     OLDER_DRILL_FAILED,
+    WORKLOADS_FAILED,
     DRILL_NOT_RUN,
     DRILL_TOO_OLD,
     NO_DRILL,

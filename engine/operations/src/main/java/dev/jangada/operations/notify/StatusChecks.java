@@ -142,6 +142,13 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .sorted()
                             .toList();
         }
+        List<String> workloads = status.backups()
+                .map(backups -> backups.drills().failedWorkloads())
+                .orElse(List.of());
+        if (first == FindingType.DRILL_FAILED && !workloads.isEmpty()) {
+            // With the names in the code, a further workload that fails is notified too.
+            return "workloads: " + workloads;
+        }
         if (isAbout(first, Topic.HOLDS)) {
             return "holds: "
                     + status.backups().orElseThrow().holds().stream()
