@@ -311,12 +311,11 @@ final class WorkloadDrillTest {
         assertThat(run("backup", "drill", "--workloads=none").code()).isZero();
         assertThat(run("status").out())
                 .as("a drill without them clears nothing")
-                .containsIgnoringWhitespaces("failed its drill")
+                .containsPattern("drill +failing")
                 .containsPattern("faults/gone.pod +failed");
         assertThat(run("backup", "drill", "--workloads=faults/nothing").code()).isEqualTo(2);
 
-        Stream.of("faults", "elsewhere").forEach(lab::deleteNamespace);
-        lab.kubectl("delete", "namespace", SHOP, "--wait=false");
+        Stream.of("faults", "elsewhere", SHOP).forEach(lab::deleteNamespace);
         lab.apply("kept", """
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass
@@ -328,9 +327,9 @@ final class WorkloadDrillTest {
                 """ + postgres("retained"));
         lab.awaitReady("kept", Postgres.POD);
         new Postgres(lab, "kept").query("CREATE TABLE orders AS SELECT generate_series(1, 10)");
-        run("backup", "create", "--volumes");
+        trial.succeeds("backup", "create", "--volumes");
         assertThat(run("backup", "drill").code()).isZero();
-        assertThat(run("status").out()).doesNotContain("failed its drill", "faults/gone.pod");
+        assertThat(run("status").out()).containsPattern("drill +on").doesNotContain("faults/gone.pod");
     }
 
     @Test

@@ -55,9 +55,7 @@ public final class Leftovers {
         try {
             leftovers.removeJournaled(TemporaryObjects.folders(stateFolder));
             leftovers.removeAbandoned(namespaces);
-            if (leftovers.deleted > 0) {
-                var _ = releaseDrillVolumes(api);
-            }
+            var _ = releaseDrillVolumes(api);
         } catch (Problem problem) {
             warnings.accept(new Problem(problem, ExitCode.DONE, MountMessage.LEFTOVERS_UNKNOWN, problem));
         }

@@ -12,6 +12,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class TemporaryObjects implements AutoCloseable {
 
     private static final Duration RENEW_INTERVAL = Duration.ofMinutes(2);
     private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration PROVISIONING_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_DELETE_ATTEMPTS = 8;
     private static final int MAX_NAME_PREFIX = 40;
     static final String RECLAIM_POLICY = "persistentVolumeReclaimPolicy";
@@ -97,6 +99,9 @@ public final class TemporaryObjects implements AutoCloseable {
                     return false;
                 }
                 if (kind.equals(VolumeApi.PVC)) {
+                    if (attempt == 0 && DrillNamespaces.includes(namespace) && awaitProvisioner(api, found.get())) {
+                        continue;
+                    }
                     volumesOf(api, found.get()).forEach(volume -> setReclaimPolicy(api, volume, found.get()));
                 }
                 if (api.deleteUnchanged(kind, found.get())) {
@@ -105,6 +110,28 @@ public final class TemporaryObjects implements AutoCloseable {
             }
             throw new Problem(ExitCode.FAILED, MountMessage.KEEPS_CHANGING);
         }
+    }
+
+    /**
+     * Waits a while for the volume that a provisioner has begun to create, which would otherwise appear after its PVC, and be retained.
+     *
+     * @return whether one had begun
+     */
+    private static boolean awaitProvisioner(VolumeApi api, JsonNode claim) {
+        Predicate<JsonNode> isPending =
+                now -> now.at("/spec/volumeName").asText("").isEmpty()
+                        && Stream.of("selected-node", "storage-provisioner")
+                                .anyMatch(key -> !VolumeApi.annotation(now, "volume.kubernetes.io/" + key)
+                                        .isEmpty());
+        if (!isPending.test(claim)) {
+            return false;
+        }
+        Backoff.Pauses pauses = POLLING_BACKOFF.withLimit(PROVISIONING_TIMEOUT).start();
+        while (!pauses.isOver()
+                && api.refresh(VolumeApi.PVC, claim).filter(isPending).isPresent()) {
+            pauses.sleep();
+        }
+        return true;
     }
 
     /**
