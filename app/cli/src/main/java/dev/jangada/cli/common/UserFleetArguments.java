@@ -64,6 +64,7 @@ final class UserFleetArguments {
     private final UserFleet fleet;
     private final List<ParseResult> levels = new ArrayList<>();
     private final Optional<OptionSpec> cluster;
+    private final String commandName;
 
     UserFleetArguments(Jangada jangada, ParseResult parsed, Optional<OptionSpec> cluster) {
         this.terminal = jangada.terminal();
@@ -73,6 +74,8 @@ final class UserFleetArguments {
         for (ParseResult level = parsed; level != null; level = level.subcommand()) {
             levels.add(level);
         }
+        this.commandName =
+                levels.stream().skip(1).map(level -> level.commandSpec().name()).collect(Collectors.joining(" "));
     }
 
     /** Whether a word of a command line names a cluster or repository, so that the user's clusters do not apply. */
@@ -82,64 +85,70 @@ final class UserFleetArguments {
 
     /** Runs the command with the cluster that applies, and returns its exit code. */
     int run(IntSupplier command) {
-        String name =
-                levels.stream().skip(1).map(level -> level.commandSpec().name()).collect(Collectors.joining(" "));
-        boolean applies = !INDEPENDENT.contains(name)
-                && levels.stream().noneMatch(ParseResult::isUsageHelpRequested)
-                && globals.config().isEmpty()
-                && !Files.exists(SettingsFile.DEFAULT_NAME);
-        List<String> names = applies ? fleet.names() : List.of();
-        Optional<OptionSpec> selector = cluster.filter(OptionSpec::hidden);
+        List<String> names = hasOtherSettings() ? List.of() : fleet.names();
         if (names.isEmpty()) {
-            selector.ifPresent(option -> {
+            selector().ifPresent(option -> {
                 throw new CommandLine.UnmatchedArgumentException(
                         option.command().commandLine(), List.of(FleetArguments.CLUSTER));
             });
             return command.getAsInt();
         }
-        Optional<String> implied = clusterOfInventory(names).or(() -> clusterOfRepository(name));
+        Optional<String> implied = clusterOfInventory(names).or(this::clusterOfRepository);
         if (implied.isPresent()) {
             globals.selectUserCluster(fleet.member(implied), true, Optional.empty());
             return command.getAsInt();
         }
         Optional<String> own = ownCluster().findFirst();
         if (own.isPresent()) {
-            String all = String.join(", ", names);
-            String options = ShellWords.of(
-                    cluster.isPresent()
-                            ? List.of(FleetArguments.FLEET, fleet.directory().toString())
-                            : List.of(
-                                    FleetArguments.FLEET,
-                                    fleet.directory().toString(),
-                                    FleetArguments.CLUSTER,
-                                    names.size() == 1 ? names.getFirst() : "NAME"));
-            if (selector.isPresent()) {
-                throw new Problem(ExitCode.USAGE, CommandMessage.USER_CLUSTER_NOT_COMBINED, all, own.get(), options);
-            }
-            return explained(
-                    command,
-                    missing -> new Problem(
-                            missing,
-                            missing.exitCode(),
-                            CommandMessage.USER_CLUSTER_BYPASSED,
-                            all,
-                            own.get(),
-                            options));
+            return runWithOwnCluster(command, names, own.get());
         }
-        if (names.size() > 1 && cluster.isEmpty() && showsFleet(name)) {
+        if (names.size() > 1 && cluster.isEmpty() && canShowFleet()) {
             globals.selectUserFleet(fleet.directory());
             return command.getAsInt();
         }
+        return runWithUserCluster(command);
+    }
+
+    private boolean hasOtherSettings() {
+        return INDEPENDENT.contains(commandName)
+                || levels.stream().anyMatch(ParseResult::isUsageHelpRequested)
+                || globals.config().isPresent()
+                || Files.exists(SettingsFile.DEFAULT_NAME);
+    }
+
+    /** {@code --cluster}, if it was given to a command in which it has no other meaning than to select a cluster. */
+    private Optional<OptionSpec> selector() {
+        return cluster.filter(OptionSpec::hidden);
+    }
+
+    /** @param own the option or variable with which the user has named a cluster or repository */
+    private int runWithOwnCluster(IntSupplier command, List<String> names, String own) {
+        String all = String.join(", ", names);
+        var words =
+                new ArrayList<>(List.of(FleetArguments.FLEET, fleet.directory().toString()));
+        if (cluster.isEmpty()) {
+            words.addAll(List.of(FleetArguments.CLUSTER, names.size() == 1 ? names.getFirst() : "NAME"));
+        }
+        String options = ShellWords.of(words);
+        if (selector().isPresent()) {
+            throw new Problem(ExitCode.USAGE, CommandMessage.USER_CLUSTER_NOT_COMBINED, all, own, options);
+        }
+        return explained(
+                command,
+                missing -> new Problem(
+                        missing, missing.exitCode(), CommandMessage.USER_CLUSTER_BYPASSED, all, own, options));
+    }
+
+    private int runWithUserCluster(IntSupplier command) {
         try {
-            select(name);
+            select();
         } catch (Problem reason) {
-            if (selector.isPresent()
-                    || (name.equals("config check")
+            if (selector().isPresent()
+                    || (readsOnlySettings()
                             && levels.getLast().matchedPositionals().isEmpty())) {
                 throw reason;
             }
-            if (name.equals("status") || showsFleet(name)) {
-                // They work without settings, and would report that the cluster has no backups.
+            if (wouldReportNoBackups()) {
                 terminal.warn(reason);
             }
             return explained(command, _ -> reason);
@@ -147,21 +156,29 @@ final class UserFleetArguments {
         return command.getAsInt();
     }
 
-    private void select(String command) {
+    private void select() {
         FleetMember member = fleet.member(cluster.map(OptionSpec::<String>getValue));
-        // "config check" reads only the file.
         Optional<String> namespace =
-                cluster.isEmpty() && !command.equals("config check") ? fleet.requireCurrent(member) : Optional.empty();
+                cluster.isEmpty() && !readsOnlySettings() ? fleet.requireCurrent(member) : Optional.empty();
         globals.selectUserCluster(member, cluster.isPresent(), namespace);
         terminal.detail(AccessMessage.SETTINGS_FOUND, member.settingsFile());
         SettingsFile.misnamed(Path.of(""))
                 .forEach(file -> terminal.warn(AccessMessage.SETTINGS_MISNAMED, file, SettingsFile.DEFAULT_NAME));
     }
 
-    private boolean showsFleet(String command) {
+    private boolean readsOnlySettings() {
+        return commandName.equals("config check");
+    }
+
+    /** Whether the command works without settings, but would then say that the cluster has no backups. */
+    private boolean wouldReportNoBackups() {
+        return commandName.equals("status") || canShowFleet();
+    }
+
+    private boolean canShowFleet() {
         ParseResult last = levels.getLast();
-        return (command.equals("status") && !last.hasMatchedOption("--host"))
-                || (command.equals("serve") && !last.hasMatchedOption("--from"));
+        return (commandName.equals("status") && !last.hasMatchedOption("--host"))
+                || (commandName.equals("serve") && !last.hasMatchedOption("--from"));
     }
 
     /** The pages for emergencies pass {@code --inventory}, which must not hide the backups of the cluster that it describes. */
@@ -179,12 +196,12 @@ final class UserFleetArguments {
      * {@code -r} can be the name of a copy, which only the settings of its cluster know. The rescue that messages propose has a location
      * there, and needs the passphrase and credentials that the settings have for it.
      */
-    private Optional<String> clusterOfRepository(String command) {
+    private Optional<String> clusterOfRepository() {
         if (!ownCluster().distinct().toList().equals(List.of("--repository"))) {
             return Optional.empty();
         }
         String named = String.valueOf(levels.getLast().<@Nullable Object>matchedOptionValue("--repository", null));
-        List<String> owners = command.equals("repository rescue") && named.startsWith("s3:")
+        List<String> owners = commandName.equals("repository rescue") && named.startsWith("s3:")
                 ? fleet.namesWithLocation(named)
                 : fleet.namesWithCopy(named);
         if (cluster.isPresent()) {

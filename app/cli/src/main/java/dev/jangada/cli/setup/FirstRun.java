@@ -58,8 +58,8 @@ final class FirstRun {
         this.runner = runner;
         this.plan = plan;
         this.timer = request.timer();
-        this.isNewCluster = request.isNewCluster();
-        this.wantsNewSheet = request.wantsNewSheet();
+        this.isNewCluster = request.additions().isNewCluster();
+        this.wantsNewSheet = request.additions().wantsNewSheet();
         this.terminal = jangada.terminal()
                 .withEnvironment(
                         SetupPlanner.environmentOfRuns(jangada.terminal().environment(), timer != Timer.NOT_WANTED))

@@ -116,8 +116,9 @@ public final class SetupCommand implements Callable<Integer> {
                 request(noSchedule ? Timer.NOT_WANTED : support.hasSystemd() ? Timer.SYSTEMD : Timer.NO_SYSTEMD);
         Cluster user = new GlobalOptions(terminal).cluster();
         var questions = new SetupQuestions(terminal, globals.yes(), dryRun.isOn());
-        Cluster shell =
-                user.withDialog(user.notices(), new SetupPrompt(user.user().prompt(), request.hostKeys(), questions));
+        Cluster shell = user.withDialog(
+                user.notices(),
+                new SetupPrompt(user.user().prompt(), request.ssh().hostKeys(), questions));
         Optional<DatabaseSetup> databases = protectDatabases ? DatabaseSetup.plan(shell, request) : Optional.empty();
         if (databases.isPresent()) {
             protect(databases.get());
@@ -215,20 +216,18 @@ public final class SetupCommand implements Callable<Integer> {
         return new SetupRequest(
                 globals.config().flatMap(SetupCommand::absolute),
                 Optional.ofNullable(name),
-                globals.namedKubeconfig().flatMap(SetupCommand::absolute),
-                globals.namedContext(),
-                Optional.ofNullable(repository),
-                absolute(passwordFile),
-                absolute(caFile),
-                absolute(inventory),
-                hostKeys.fingerprints(),
-                Optional.ofNullable(sshUser),
-                absolute(sshKey),
-                absolute(notifyUrlFile),
-                Optional.ofNullable(copy),
-                Optional.ofNullable(image),
-                newCluster,
-                newSheet,
+                new SetupRequest.Access(
+                        globals.namedKubeconfig().flatMap(SetupCommand::absolute),
+                        globals.namedContext(),
+                        absolute(inventory)),
+                new SetupRequest.Storage(Optional.ofNullable(repository), absolute(passwordFile), absolute(caFile)),
+                new SetupRequest.Ssh(hostKeys.fingerprints(), Optional.ofNullable(sshUser), absolute(sshKey)),
+                new SetupRequest.Additions(
+                        absolute(notifyUrlFile),
+                        Optional.ofNullable(copy),
+                        Optional.ofNullable(image),
+                        newCluster,
+                        newSheet),
                 timer);
     }
 

@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the backups of a copy that the rules would remove only because of what the source claims. Anyone who can write to the source can
- * give backups any date, and make any number of them, but cannot choose when they reach the copy.
+ * Keeps forged backups from pushing real ones out of a copy. An intruder who can write to the first repository can add any number of
+ * backups with any dates. The copy would receive them, and its retention rules would then remove the real backups. But the intruder cannot
+ * choose the time at which the storage of the copy receives a backup, its <em>arrival</em>.
  *
- * <p>So the rules are applied a second time, for each backup that they remove. Of the backups that arrived after it, only one of each
- * hour counts, and with the time of its arrival if its date is far from that. With true dates, both results are nearly the same.
+ * <p>So before the rules remove a backup, they are applied again to a corrected list. Of the backups that arrived later, that list has only
+ * one for each hour, and it replaces a date that is far from the arrival by the arrival. The backup is removed only if both results agree.
+ * If no date is forged, they nearly always do.
  *
  * @param backups all backups of the repository
  * @param arrivals when the storage received the backups that were copied to it, by their IDs
@@ -31,9 +33,10 @@ record ArrivalGuard(Collection<RetentionCandidate> backups, Map<String, Instant>
     private static final Duration MAX_DELAY = Duration.ofHours(26);
 
     /**
-     * Those of some backups that stay.
+     * The backups that must stay although the rules would remove them.
      *
-     * @param rules returns the IDs that the rules keep of some backups
+     * @param leaving the backups that the rules would remove
+     * @param rules applies the retention rules to a list, and returns the IDs that they keep
      */
     List<RetentionCandidate> kept(
             List<RetentionCandidate> leaving, Function<List<RetentionCandidate>, Set<String>> rules) {
@@ -41,16 +44,17 @@ record ArrivalGuard(Collection<RetentionCandidate> backups, Map<String, Instant>
         return leaving.stream()
                 .filter(backup -> arrivals.containsKey(backup.id()))
                 .filter(backup -> keptByHour
-                        .computeIfAbsent(hour(backup), hour -> rules.apply(seenFrom(hour)))
+                        .computeIfAbsent(hour(backup), hour -> rules.apply(correctedFor(hour)))
                         .contains(backup.id()))
                 .toList();
     }
 
-    private List<RetentionCandidate> seenFrom(Instant hour) {
+    /** The corrected list by which the backups that arrived in an hour are judged. */
+    private List<RetentionCandidate> correctedFor(Instant hour) {
         Map<Boolean, List<RetentionCandidate>> isLater = backups.stream()
                 .collect(Collectors.partitioningBy(backup ->
                         arrivals.containsKey(backup.id()) && hour(backup).isAfter(hour)));
-        // What was dated ahead must not begin to count when its date comes.
+        // A backup with a future date counts from its arrival. Otherwise it would displace real ones on that date.
         Stream<RetentionCandidate> earlier = isLater.getOrDefault(false, List.of()).stream()
                 .map(backup -> isAhead(backup) ? atArrival(backup) : backup);
         Stream<RetentionCandidate> later = isLater.getOrDefault(true, List.of()).stream()

@@ -85,12 +85,14 @@ public final class RestoredCluster {
         if (request.file().isPresent() || Files.exists(SettingsFile.DEFAULT_NAME)) {
             return Optional.empty();
         }
-        Optional<String> ofRepository = request.repository()
+        Optional<String> ofRepository = request.storage()
+                .repository()
                 .flatMap(url ->
                         fleet.nameOfRepository(RepositoryLocation.parse(SetupPlanner.absolute(url, shell.user()))));
         List<String> names = fleet.names();
         String name = request.name().or(() -> ofRepository).orElse(names.size() == 1 ? names.getFirst() : "");
-        boolean namesOtherRepository = request.repository().isPresent() && !ofRepository.equals(Optional.of(name));
+        boolean namesOtherRepository =
+                request.storage().repository().isPresent() && !ofRepository.equals(Optional.of(name));
         if (!names.contains(name) || namesOtherRepository) {
             return Optional.empty();
         }
@@ -135,7 +137,7 @@ public final class RestoredCluster {
                         shell.version(),
                         shell.api().overrides(),
                         shell.hints())
-                .withHosts(new HostOverrides(Optional.empty(), request.hostKeys()));
+                .withHosts(new HostOverrides(Optional.empty(), request.ssh().hostKeys()));
     }
 
     /**
@@ -144,8 +146,9 @@ public final class RestoredCluster {
      * @throws Problem if the settings or the inventory cannot be read or written
      */
     public void storeLogin() {
-        if (request.sshUser().isPresent() || request.sshKey().isPresent()) {
-            new RestoredHosts(cluster(), file()).storeLogin(request.sshUser(), request.sshKey());
+        if (request.ssh().user().isPresent() || request.ssh().key().isPresent()) {
+            new RestoredHosts(cluster(), file())
+                    .storeLogin(request.ssh().user(), request.ssh().key());
         }
     }
 
@@ -234,10 +237,10 @@ public final class RestoredCluster {
      */
     public State look(boolean mayWrite) {
         Optional<ProcedureProgress<ProcedurePlan>> last = new ProcedureFinder(cluster()).newestLocal();
-        if (request.isNewCluster() || !reaches(kubeconfig(), Optional.empty())) {
+        if (request.additions().isNewCluster() || !reaches(kubeconfig(), Optional.empty())) {
             Optional<PortableKubeconfig> other =
-                    ofUser().or(() -> request.isNewCluster() ? Optional.empty() : ofHosts(last));
-            if (other.isEmpty() && request.isNewCluster()) {
+                    ofUser().or(() -> request.additions().isNewCluster() ? Optional.empty() : ofHosts(last));
+            if (other.isEmpty() && request.additions().isNewCluster()) {
                 throw new Problem(ExitCode.USAGE, SetupMessage.NO_NEW_CLUSTER);
             }
             if (other.isEmpty()) {
@@ -259,15 +262,16 @@ public final class RestoredCluster {
         Map<Setting, String> current = new DetectedSettings(
                         Path.of("/"), shell.user().folders().home())
                 .detectKubeconfig(
-                        request.kubeconfig()
+                        request.access()
+                                .kubeconfig()
                                 .map(Path::toString)
                                 .or(() -> shell.user().variable("KUBECONFIG")),
-                        request.context());
+                        request.access().context());
         Optional<String> context = Optional.ofNullable(current.get(Setting.CLUSTER_CONTEXT));
         return Optional.ofNullable(current.get(Setting.CLUSTER_KUBECONFIG))
                 .map(new PathResolver(Path.of(""), shell.user().folders().home())::resolve)
                 // Without a UID, any cluster would pass for it.
-                .filter(_ -> awaited.uid().isPresent() || request.isNewCluster())
+                .filter(_ -> awaited.uid().isPresent() || request.additions().isNewCluster())
                 .filter(found -> reaches(found, context))
                 .map(found -> read(found, context));
     }
@@ -311,7 +315,7 @@ public final class RestoredCluster {
     private boolean reaches(Path kubeconfig, Optional<String> context) {
         try (LiveSource live =
                 LiveCluster.open(new KubeconfigContext(Optional.of(kubeconfig), context, "live"), PATIENCE)) {
-            return request.isNewCluster() || awaited.is(live.provenance());
+            return request.additions().isNewCluster() || awaited.is(live.provenance());
         } catch (Problem unreachable) {
             shell.notices().detail(unreachable);
             return false;
@@ -354,7 +358,7 @@ public final class RestoredCluster {
         Cluster cluster = cluster();
         dialog.onProgress(LocalizedMessage.of(SetupMessage.TESTING_SSH));
         try {
-            return new HostProbe(cluster.user(), request.hostKeys(), dialog, Optional.empty())
+            return new HostProbe(cluster.user(), request.ssh().hostKeys(), dialog, Optional.empty())
                     .run(cluster.hosts().require()).stream()
                             .flatMap(result ->
                                     result.failure().stream().map(why -> new Unusable(Optional.of(result.host()), why)))

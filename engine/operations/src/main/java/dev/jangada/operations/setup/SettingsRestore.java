@@ -76,8 +76,8 @@ public final class SettingsRestore implements AutoCloseable {
         this.repository = repository;
         this.opened = opened;
         this.passphrase = passphrase;
-        this.inventory = request.inventory();
-        this.image = request.image();
+        this.inventory = request.access().inventory();
+        this.image = request.additions().image();
         var backups = new Backups(repository);
         Backup newest = backups.find(Backups.LATEST, Optional.of(cluster), shell.notices()::warn);
         Backup wanted = backups.clusterChange(newest)
@@ -129,7 +129,8 @@ public final class SettingsRestore implements AutoCloseable {
     public static Optional<SettingsRestore> find(Cluster shell, SetupRequest request) {
         UserSetup user = shell.user();
         var fleet = new UserFleet(user.folders());
-        Optional<String> url = request.repository()
+        Optional<String> url = request.storage()
+                .repository()
                 .or(() -> user.variable("JANGADA_REPOSITORY"))
                 .map(text -> SetupPlanner.absolute(text, user));
         if (url.isEmpty()
@@ -140,7 +141,7 @@ public final class SettingsRestore implements AutoCloseable {
             return Optional.empty();
         }
         var keys = new EnumMap<Setting, String>(Map.of(Setting.REPOSITORY_URL, url.get()));
-        request.caFile().ifPresent(file -> keys.put(Setting.REPOSITORY_CA_FILE, file.toString()));
+        request.storage().caFile().ifPresent(file -> keys.put(Setting.REPOSITORY_CA_FILE, file.toString()));
         SftpKey.choose(
                 request,
                 url.get(),
@@ -184,7 +185,7 @@ public final class SettingsRestore implements AutoCloseable {
                 SetupPlanner.withSettings(shell, settings, user.environment(), user.prompt()),
                 new RepositoryOverrides(
                         settings.repository().url(),
-                        request.passwordFile().map(PassphraseSource.FromFile::new),
+                        request.storage().passwordFile().map(PassphraseSource.FromFile::new),
                         Optional.empty(),
                         true,
                         Duration.ZERO));

@@ -42,7 +42,7 @@ record SetupHosts(List<Result> results, List<HostSettings> added, List<String> n
         if (nodes.nodes().isEmpty()) {
             return NONE;
         }
-        var probe = new HostProbe(cluster.user(), request.hostKeys(), dialog, Optional.of(api));
+        var probe = new HostProbe(cluster.user(), request.ssh().hostKeys(), dialog, Optional.of(api));
         Optional<ClusterHosts> configured = cluster.hosts().find();
         List<Host> listed = configured.map(ClusterHosts::hosts).orElse(List.of());
         List<Node> unlisted;
@@ -70,12 +70,12 @@ record SetupHosts(List<Result> results, List<HostSettings> added, List<String> n
         // A new node is most likely reached like the others.
         Optional<HostSettings> model = cluster.settings().hosts().stream().findFirst();
         var login = new Login(
-                request.sshUser().or(() -> model.flatMap(HostSettings::user)),
-                request.sshKey().or(() -> model.flatMap(HostSettings::keyFile)),
+                request.ssh().user().or(() -> model.flatMap(HostSettings::user)),
+                request.ssh().key().or(() -> model.flatMap(HostSettings::keyFile)),
                 model.flatMap(HostSettings::port));
         List<String> etcd = listed.isEmpty() ? nodes.externalEtcd() : List.of();
         SetupHosts found = test(probe, listed, login.hosts(unlisted, etcd, probe), etcd.isEmpty());
-        if (listed.isEmpty() && request.sshUser().isEmpty() && found.usable().isEmpty()) {
+        if (listed.isEmpty() && request.ssh().user().isEmpty() && found.usable().isEmpty()) {
             Optional<String> user = found.results().stream()
                     .filter(Result::isLoginRefused)
                     .findFirst()

@@ -135,9 +135,9 @@ public final class SetupPlanner {
         set(
                 Setting.CLUSTER_INVENTORY,
                 "--inventory",
-                request.inventory(),
+                request.access().inventory(),
                 existing.cluster().inventory());
-        if (request.inventory().isPresent() && !existing.hosts().isEmpty()) {
+        if (request.access().inventory().isPresent() && !existing.hosts().isEmpty()) {
             throw new Problem(
                     ExitCode.REFUSED, SetupMessage.OPTION_DIFFERS, "--inventory", Setting.HOSTS.key(), target.file());
         }
@@ -217,7 +217,7 @@ public final class SetupPlanner {
 
     private SetupRepository planRepository() {
         RepositorySettings existing = target.existing().repository();
-        Optional<String> url = request.repository();
+        Optional<String> url = request.storage().repository();
         if (existing.url().isEmpty()) {
             url = url.or(() -> shell.user().variable("JANGADA_REPOSITORY")).or(dialog::repository);
             if (url.isEmpty()) {
@@ -236,8 +236,16 @@ public final class SetupPlanner {
                         .map(file -> Path.of(file).toAbsolutePath())
                         .orElseGet(() -> target.secretFile(shell.user().folders(), "passphrase"))
                         .toString());
-        set(Setting.REPOSITORY_PASSWORD_FILE, "--password-file", request.passwordFile(), existing.passwordFile());
-        set(Setting.REPOSITORY_CA_FILE, "--repository-ca-file", request.caFile(), existing.caFile());
+        set(
+                Setting.REPOSITORY_PASSWORD_FILE,
+                "--password-file",
+                request.storage().passwordFile(),
+                existing.passwordFile());
+        set(
+                Setting.REPOSITORY_CA_FILE,
+                "--repository-ca-file",
+                request.storage().caFile(),
+                existing.caFile());
         if (existing.url().isEmpty()) {
             SftpKey.choose(
                     request,
@@ -301,7 +309,8 @@ public final class SetupPlanner {
     /** A copy that the user asks for must work. One in the settings may be a disk that is not plugged in. */
     private SetupCopies planCopies(SetupRepository first) {
         Settings settings = draft().settings();
-        Optional<String> url = request.copy()
+        Optional<String> url = request.additions()
+                .copy()
                 .or(() -> settings.copies().isEmpty() ? dialog.copy() : Optional.empty())
                 .map(text -> absolute(text, shell.user()));
         if (url.isPresent() && draft().repository().findCopy(url.get()).isEmpty()) {
@@ -348,8 +357,8 @@ public final class SetupPlanner {
     private SetupHosts planHosts(VolumeApi api, ClusterNodes nodes, Optional<Platform> platform) {
         // Nodes that are not meant to have SSH must not make the setup partial.
         boolean lacksSsh = platform.filter(Platform::lacksSsh).isPresent()
-                && request.sshUser().isEmpty()
-                && request.sshKey().isEmpty()
+                && request.ssh().user().isEmpty()
+                && request.ssh().key().isEmpty()
                 && draft().hosts().find().isEmpty();
         SetupHosts hosts = lacksSsh ? SetupHosts.NONE : SetupHosts.find(draft(), api, nodes, request, dialog);
         if (!hosts.added().isEmpty()) {
@@ -376,11 +385,18 @@ public final class SetupPlanner {
             sections.set(Setting.VOLUMES.key(), section);
             return draft();
         };
-        SetupVolumes volumes = new SetupVolumes.Planner(target.existing(), withSection, nodes, request.image(), dialog)
+        SetupVolumes volumes = new SetupVolumes.Planner(
+                        target.existing(),
+                        withSection,
+                        nodes,
+                        request.additions().image(),
+                        dialog)
                 .plan(!hosts.usable().isEmpty());
         VolumeSettings planned = draft().settings().volumes();
-        if (request.image().isPresent()
-                && !planned.jobs().flatMap(VolumeJobSettings::image).equals(request.image())) {
+        if (request.additions().image().isPresent()
+                && !planned.jobs()
+                        .flatMap(VolumeJobSettings::image)
+                        .equals(request.additions().image())) {
             Setting setting = planned.jobs().isPresent() ? Setting.VOLUME_JOBS_IMAGE : Setting.VOLUMES;
             throw new Problem(ExitCode.REFUSED, SetupMessage.OPTION_DIFFERS, "--image", setting.key(), target.file());
         }
@@ -408,13 +424,13 @@ public final class SetupPlanner {
     /** Returns the URL if it has no file yet. */
     private Optional<NotifyUrl> planNotifications() {
         var existing = new Targets(target.existing().notifications(), Map.of());
-        if (request.notifyUrlFile().isPresent()) {
-            Path file = request.notifyUrlFile().get();
+        if (request.additions().notifyUrlFile().isPresent()) {
+            Path file = request.additions().notifyUrlFile().get();
             Setting setting = NotifyUrl.of(Credentials.secret(file)).setting();
             set(
                     setting,
                     "--notify-url-file",
-                    request.notifyUrlFile(),
+                    request.additions().notifyUrlFile(),
                     existing.urlFiles().getOrDefault(setting, Optional.empty()));
             return Optional.empty();
         }
@@ -450,7 +466,7 @@ public final class SetupPlanner {
 
     /** The same for the first contact with a repository, whose server may have an unknown host key. */
     private Cluster storageDraft() {
-        return draft(new SetupPrompt(UserPrompt.NONE, request.hostKeys(), dialog));
+        return draft(new SetupPrompt(UserPrompt.NONE, request.ssh().hostKeys(), dialog));
     }
 
     private Cluster draft(UserPrompt prompt) {
@@ -463,7 +479,7 @@ public final class SetupPlanner {
                 environmentOfRuns(shell.user().environment(), request.timer() != SetupRequest.Timer.NOT_WANTED);
         var api = ClusterOverrides.ofKubeconfig(target.kubeconfig());
         return new Cluster(withSettings(shell, settings, environment, prompt), shell.version(), api, shell.hints())
-                .withHosts(new HostOverrides(Optional.empty(), request.hostKeys()));
+                .withHosts(new HostOverrides(Optional.empty(), request.ssh().hostKeys()));
     }
 
     /** The user of a shell with other settings. */

@@ -47,13 +47,14 @@ final class SetupTargetFinder {
         this.user = user;
         this.folders = user.folders();
         this.detection = new DetectedSettings(Path.of("/"), folders.home());
-        Optional<Path> named = request.kubeconfig();
-        if (named.isEmpty() && request.context().isEmpty()) {
-            named = request.inventory().flatMap(DetectedSettings::kubeconfigOf);
+        Optional<Path> named = request.access().kubeconfig();
+        if (named.isEmpty() && request.access().context().isEmpty()) {
+            named = request.access().inventory().flatMap(DetectedSettings::kubeconfigOf);
         }
-        this.namesKubeconfig = named.isPresent() || request.context().isPresent();
+        this.namesKubeconfig = named.isPresent() || request.access().context().isPresent();
         this.detected = detection.detectKubeconfig(
-                named.map(Path::toString).or(() -> user.variable("KUBECONFIG")), request.context());
+                named.map(Path::toString).or(() -> user.variable("KUBECONFIG")),
+                request.access().context());
         this.kubeconfig = Optional.ofNullable(detected.get(Setting.CLUSTER_KUBECONFIG))
                 .map(path -> path.equals(USUAL_KUBECONFIG) ? usualKubeconfig() : Path.of(path));
         this.context = Optional.ofNullable(detected.get(Setting.CLUSTER_CONTEXT));
@@ -155,8 +156,10 @@ final class SetupTargetFinder {
     }
 
     private Problem noCluster() {
-        Optional<RepositoryLocation> empty = request.repository()
-                .filter(_ -> request.kubeconfig().isEmpty() && request.context().isEmpty())
+        Optional<RepositoryLocation> empty = request.storage()
+                .repository()
+                .filter(_ -> request.access().kubeconfig().isEmpty()
+                        && request.access().context().isEmpty())
                 .map(RepositoryLocation::parse);
         return new Problem(
                 ExitCode.USAGE,
@@ -167,7 +170,8 @@ final class SetupTargetFinder {
 
     private String defaultName() {
         String current = context.orElseThrow(this::noCluster);
-        return SetupTarget.folderName(request.inventory()
+        return SetupTarget.folderName(request.access()
+                .inventory()
                 .flatMap(DetectedSettings::nameOf)
                 .or(() -> DetectedSettings.isInstallerDefault(current)
                         ? detection.uniqueName(detected)

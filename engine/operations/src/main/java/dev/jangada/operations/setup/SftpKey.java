@@ -22,10 +22,10 @@ final class SftpKey {
      */
     static void choose(
             SetupRequest request, String url, Consumer<Optional<Path>> use, Supplier<RepositoryOpener> opener) {
-        if (request.sshKey().isEmpty() || !url.startsWith("sftp:")) {
+        if (request.ssh().key().isEmpty() || !url.startsWith("sftp:")) {
             return;
         }
-        use.accept(request.sshKey());
+        use.accept(request.ssh().key());
         try {
             var _ = opener.get().exists();
         } catch (Problem refused) {

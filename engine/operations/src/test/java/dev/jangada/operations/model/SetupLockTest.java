@@ -101,20 +101,10 @@ class SetupLockTest {
         return new SetupRequest(
                 Optional.of(settings),
                 Optional.of("prod"),
-                Optional.of(kubeconfig),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
+                new SetupRequest.Access(Optional.of(kubeconfig), Optional.empty(), Optional.empty()),
+                SetupRequest.Storage.DEFAULT,
+                new SetupRequest.Ssh(Map.of(), Optional.empty(), Optional.empty()),
+                SetupRequest.Additions.NONE,
                 SetupRequest.Timer.NOT_WANTED);
     }
 

@@ -193,20 +193,11 @@ final class SettingsRestoreTest {
         return new SetupRequest(
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(old.resolve("repository").toString()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Optional.of("ana"),
-                Optional.of(home.resolve("key")),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
+                SetupRequest.Access.DEFAULT,
+                new SetupRequest.Storage(
+                        Optional.of(old.resolve("repository").toString()), Optional.empty(), Optional.empty()),
+                new SetupRequest.Ssh(Map.of(), Optional.of("ana"), Optional.of(home.resolve("key"))),
+                SetupRequest.Additions.NONE,
                 SetupRequest.Timer.NOT_WANTED);
     }
 
