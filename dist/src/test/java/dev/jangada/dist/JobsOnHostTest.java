@@ -8,12 +8,14 @@ import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.S3Gateway;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Ticks;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.Bank;
+import dev.jangada.lab.storage.PodNetwork;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import dev.jangada.problem.Problem;
@@ -414,5 +416,49 @@ final class JobsOnHostTest {
         if (!namespace.equals("directory")) {
             assertThat(s3.objects(namespace, "r/volume-data/locks/")).isEmpty();
         }
+    }
+
+    /** It comes late, because it changes the network of node1. */
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void aDrillIsolatesAndProbesAWorkloadThroughAJob(@TempDir Path folder) throws IOException {
+        PodNetwork.install(lab);
+
+        JobsWorkstation user = JobsWorkstation.withBucket(lab, "drilled", folder, s3);
+        lab.apply("drilled", """
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: site
+                  annotations: {jangada.dev/drill-check: "grep -qx 0x1002 /sys/class/net/eth0/flags"}
+                spec:
+                  nodeSelector: {kubernetes.io/hostname: node1}
+                  containers:
+                    - name: site
+                      image: %s
+                      imagePullPolicy: Never
+                      command: [httpd, -f, -h, /data]
+                      readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 1}
+                      lifecycle: {postStart: {exec: {command: [sh, -c, echo hello >/data/index.html]}}}
+                      volumeMounts: [{name: data, mountPath: /data}]
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+                ---
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                """.formatted(VolumeLab.SHELL_IMAGE));
+        lab.awaitReady("drilled", "site");
+
+        assertThat(user.backup()).isPositive();
+
+        assertThat(user.succeeds(
+                        "backup",
+                        "drill",
+                        "--workloads=drilled/site",
+                        "--etcd-binary=" + Parts.path("etcd"),
+                        "--api-server-binary=" + Parts.path("kube-apiserver")))
+                .containsIgnoringWhitespaces(
+                        "the application started. The command in jangada.dev/drill-check succeeded.");
     }
 }

@@ -123,9 +123,15 @@ final class DataCheck {
             load.accept(container);
         } catch (Problem problem) {
             // The server's own error is a finding; a lost connection is not.
-            throw problem.is(AnnotationMessage.LOAD_FAILED) && problem.getCause() == null
-                    ? problem.with(ExitCode.CORRUPT)
-                    : problem;
+            if (!problem.is(AnnotationMessage.LOAD_FAILED) || problem.getCause() != null) {
+                throw problem;
+            }
+            // The error may quote rows.
+            statements.print(String.valueOf(problem.localized().arguments().getLast()));
+            throw new Problem(
+                    ExitCode.CORRUPT,
+                    WorkloadMessage.DUMP_REFUSED,
+                    format.kind().title());
         }
         checkServer(format.kind(), List.of());
         runUserCommand();

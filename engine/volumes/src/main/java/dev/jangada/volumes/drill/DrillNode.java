@@ -26,6 +26,9 @@ record DrillNode(NodeHost host, String gate) {
     /** A file system that is not much larger than the PVC belongs to it alone. */
     private static final double OWN_SIZE_FACTOR = 1.1;
 
+    /** The exit code if the node lacks a program. */
+    private static final int NOT_FOUND = 127;
+
     /** The ID in the status of a container; empty text if it has none that could be searched for. */
     static String containerId(JsonNode status) {
         String id = status.path("containerID").asText().replaceFirst(".*://", "");
@@ -78,6 +81,9 @@ record DrillNode(NodeHost host, String gate) {
         CommandResult result = host.root()
                 .run(script("connect", container, address, Integer.toString(port), request.isEmpty() ? "" : "exchange")
                         .withInput(request.getBytes(StandardCharsets.UTF_8)));
+        if (result.exit() == NOT_FOUND) {
+            throw new Problem(ExitCode.FAILED, WorkloadMessage.PROBE_NOT_RUN, host.node(), result.lastError());
+        }
         return Optional.of(result.text()).filter(_ -> result.exit() == 0);
     }
 

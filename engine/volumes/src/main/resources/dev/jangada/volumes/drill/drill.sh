@@ -22,13 +22,9 @@ find_process() {
   refuse 'no process of the container has a network of its own'
 }
 
-switch_off() {
-  if command -v ip >/dev/null; then
-    nsenter --net=ns/net ip link set dev "$1" down
-  else
-    # shellcheck disable=SC2016 # This is Perl. The request is SIOCSIFFLAGS.
-    nsenter --net=ns/net perl -e 'socket(S, 2, 2, 0) && ioctl(S, 0x8914, $request = pack("a16 s x22", $ARGV[0], 0)) or die "$!\n"' -- "$1"
-  fi
+# Runs a program of the node, which the image of a Job may lack, in the network of the Pod.
+in_pod() {
+  nsenter --net=ns/net --mount=/proc/1/ns/mnt -- "$@"
 }
 
 interfaces() {
@@ -38,7 +34,7 @@ interfaces() {
 find_process "$2"
 case $1 in
   start)
-    for name in $(interfaces); do switch_off "$name"; done
+    for name in $(interfaces); do in_pod ip link set dev "$name" down; done
     # The proof asks the kernel, and not the program that made the change.
     grep -q '^ *lo:' net/dev || refuse 'the interfaces cannot be read'
     for name in $(interfaces); do
@@ -48,7 +44,8 @@ case $1 in
     routes=$(sed 1d net/route && if [ -e net/ipv6_route ]; then sed '/ lo$/d' net/ipv6_route; fi)
     [ -z "$routes" ] || refuse 'a route remains'
     # The first process of a container ignores the signal until it has a handler.
-    for _ in $(seq 100); do
+    tries=0
+    while [ $((tries += 1)) -le 100 ]; do
       [ -e ns/net ] || exit 0
       kill -TERM "${PWD#/proc/}" || :
       sleep 0.1
@@ -57,7 +54,7 @@ case $1 in
     ;;
   connect)
     # shellcheck disable=SC2016 # bash expands these.
-    exec nsenter --net=ns/net timeout 20 bash -c \
+    in_pod timeout 20 bash -c \
       '{ exec 3<>"/dev/tcp/$0/$1" || exec 3<>"/dev/tcp/127.0.0.1/$1"; } && { [ -z "$2" ] || { cat >&3 && head -c 12 <&3; }; }' "$3" "$4" "$5"
     ;;
   *) exit 2 ;;
