@@ -115,6 +115,9 @@ public final class DrillCommand implements Callable<Integer> {
                 result = drill.run(progress);
             }
             print(result);
+            if (!result.hasStoredDamage()) {
+                jangada.globals().dropDamageAdvice();
+            }
             if (keepFor.isPositive()) {
                 keep(drill, keepFor);
             } else if (result.report().userCheck().equals(Optional.of(Evidence.Verdict.FAILED))) {

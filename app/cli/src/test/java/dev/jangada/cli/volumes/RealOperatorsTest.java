@@ -101,6 +101,8 @@ final class RealOperatorsTest {
     @Order(1)
     void aDrillStartsTheDatabaseWithoutItsOperator() {
         assertThat(trial.succeeds("backup", "drill", "--workloads=bank/db"))
+                .contains("bank/db-1.cluster", "bank/db-2.cluster")
+                .doesNotContain("only started")
                 .containsIgnoringWhitespaces("rows in 2 tables, and passed pg_amcheck");
     }
 

@@ -12,6 +12,7 @@ import dev.jangada.lab.FakeReceiver;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.Bank;
 import dev.jangada.lab.storage.ImageRegistry;
 import dev.jangada.lab.storage.PodNetwork;
 import dev.jangada.lab.storage.Postgres;
@@ -103,7 +104,7 @@ final class WorkloadDrillTest {
                     pod,
                     "bank transfer & while [ ! -e /tmp/transferring ] && kill -0 $!; do sleep 1; done; kill $!");
         }
-        Stream.of("wiki-0", "notes-0", "agent-0").forEach(pod -> lab.awaitReady(SHOP, pod));
+        Stream.of("wiki-0", "notes-1", "agent-0").forEach(pod -> lab.awaitReady(SHOP, pod));
         backups = BackupFixture.onDirectory(folder, lab.cluster().kubeconfig());
         trial = new VolumeTrial(lab, SHOP, backups);
         settings = folder.resolve("jangada.yaml");
@@ -228,14 +229,23 @@ final class WorkloadDrillTest {
         String report = run("backup", "evidence", "--drill=latest").out();
 
         assertThat(night.code()).isZero();
+        assertThat(drill.toString()).doesNotContain(Bank.PASSWORD);
         assertThat(outcomes(drill))
                 .isEqualTo(Map.of(
-                        "shop/db.statefulset", "passed: files-started dump-loaded",
-                        "shop/mariadb.statefulset", "passed: files-started image-only-on-node",
-                        "shop/mongodb.statefulset", "passed: files-started image-only-on-node",
-                        "shop/wiki.statefulset", "passed: files-started image-only-on-node",
-                        "shop/notes.statefulset", "passed: files-started image-only-on-node",
-                        "shop/agent.statefulset", "not-checked: cannot-be-isolated"));
+                        "shop/db.statefulset",
+                        "passed: files-started dump-loaded",
+                        "shop/mariadb.statefulset",
+                        "passed: files-started",
+                        "shop/mongodb.statefulset",
+                        "passed: files-started",
+                        "shop/wiki.statefulset",
+                        "passed: files-started",
+                        "shop/notes-0.statefulset",
+                        "passed: files-started",
+                        "shop/notes-1.statefulset",
+                        "passed: files-started",
+                        "shop/agent.statefulset",
+                        "not-checked: cannot-be-isolated"));
         long transfers =
                 Long.parseLong(lab.exec(SHOP, "mariadb-0", "bank check").strip().replaceFirst(".* ", ""));
         assertThat(report)
@@ -248,8 +258,9 @@ final class WorkloadDrillTest {
                         "MongoDB has 20,0",
                         "SQLite wiki/pages has 1,234 rows in 1 table, and passed integrity_check.",
                         "SQLite notes.db has 3 rows",
+                        "did not come from a registry: lab.test/databases:1",
                         "a Pod with hostNetwork cannot be isolated");
-        assertThat(night.out() + night.err()).contains("reached: [], token: []");
+        assertThat(night.out() + night.err()).contains("reached: [], token: [], projected: [" + Bank.PASSWORD + "]");
         assertThat(lab.exec("mail", "mail", "sort -u /tmp/log").lines())
                 .containsExactly("HELO " + address(SHOP, "wiki-0"));
         assertThat(listed).containsExactly(SHOP);
@@ -271,6 +282,11 @@ final class WorkloadDrillTest {
                 "faults",
                 postgres("local-path") + "---\n"
                         + podWithVolume("empty", VolumeLab.SHELL_IMAGE, "true")
+                        + podWithVolume(
+                                "talks",
+                                VolumeLab.SHELL_IMAGE,
+                                "[ ! -e /data/file ] || { echo FATAL: password=marked; exit 1; }; touch /data/file")
+                        + podWithVolume("zeros", "lab.test/databases:1", "head -c 8192 /dev/zero >/data/app.db")
                         + podWithVolume("gone", "localhost:5000/files:1", "touch /data/file"));
         lab.apply(
                 "elsewhere",
@@ -278,7 +294,7 @@ final class WorkloadDrillTest {
                         .replace(
                                 "          imagePullPolicy",
                                 "          env: [{name: PGDATA, value: /tmp/pgdata}]\n          imagePullPolicy"));
-        Stream.of("empty", "gone", Postgres.POD).forEach(pod -> lab.awaitReady("faults", pod));
+        Stream.of("empty", "gone", "talks", "zeros", Postgres.POD).forEach(pod -> lab.awaitReady("faults", pod));
         lab.awaitReady("elsewhere", Postgres.POD);
         // A directory that the server no longer uses.
         lab.exec(
@@ -301,12 +317,15 @@ final class WorkloadDrillTest {
         assertThat(outcomes(lastDrill()))
                 .containsEntry("faults/db.statefulset", "failed: database-damaged")
                 .containsEntry("faults/empty.pod", "failed: backup-is-empty")
+                .containsEntry("faults/talks.pod", "failed: container-exited")
+                .containsEntry("faults/zeros.pod", "failed: database-damaged")
                 .containsEntry("faults/gone.pod", "failed: image-not-pulled")
                 .containsEntry("elsewhere/db.statefulset", "failed: other-database")
                 .containsEntry("shop/db.statefulset", "gone:");
         assertThat(receiver.requests().stream().map(FakeReceiver.Request::body))
                 .anyMatch(body -> Stream.of("drill-failed", "faults/db", "faults/empty", "faults/gone")
                         .allMatch(body::contains));
+        assertThat(lastDrill().toString()).doesNotContain("password=marked");
         assertThat(receiver.requests()).noneMatch(request -> request.body().contains("drill-jangada"));
         assertThat(run("backup", "drill", "--workloads=none").code()).isZero();
         assertThat(run("status").out())
@@ -328,7 +347,9 @@ final class WorkloadDrillTest {
         lab.awaitReady("kept", Postgres.POD);
         new Postgres(lab, "kept").query("CREATE TABLE orders AS SELECT generate_series(1, 10)");
         trial.succeeds("backup", "create", "--volumes");
-        assertThat(run("backup", "drill").code()).isZero();
+        assertThat(run("backup", "drill", "--workloads=kept,faults/gone.pod").code())
+                .as("as the status advises")
+                .isZero();
         assertThat(run("status").out()).containsPattern("drill +on").doesNotContain("faults/gone.pod");
     }
 

@@ -24,7 +24,6 @@ items:
               env:
                 - {name: DATABASE, value: mariadb}
                 - {name: MARIADB_ROOT_PASSWORD_FILE, value: /secret/password}
-                - {name: MYSQL_UNIX_PORT, value: /sockets/mariadb.sock}
               startupProbe: &ping {exec: {command: [bank, ping]}, periodSeconds: 2, timeoutSeconds: 20, failureThreshold: 90}
               volumeMounts: &mounts
                 - {name: data, mountPath: /data}
@@ -67,7 +66,7 @@ items:
         metadata:
           labels: {app: wiki}
           annotations:
-            jangada.dev/drill-check: 'echo "reached: [$(cat /sockets/reached)], token: [$(ls /var/run/secrets/kubernetes.io/serviceaccount)]"'
+            jangada.dev/drill-check: 'echo "reached: [$(cat /sockets/reached)], token: [$(cat /var/run/secrets/kubernetes.io/serviceaccount/token /projected/token 2>/dev/null)], projected: [$(cat /projected/password)]"'
         spec:
           terminationGracePeriodSeconds: 1
           initContainers:
@@ -90,17 +89,20 @@ items:
               readinessProbe: {httpGet: {path: /call, port: http}, periodSeconds: 2}
               volumeMounts:
                 - {name: data, mountPath: /data, subPath: wiki}
+                - {name: projected, mountPath: /projected}
                 - {name: sockets, mountPath: /sockets}
                 - {name: config, mountPath: /config}
           volumes:
             - {name: sockets, emptyDir: {}}
             - {name: config, configMap: {name: wiki}}
+            - {name: projected, projected: {sources: [{secret: {name: bank}}, {serviceAccountToken: {path: token}}]}}
       volumeClaimTemplates: *claims
   # It has only SQLite's own client.
   - apiVersion: apps/v1
     kind: StatefulSet
     metadata: {name: notes}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: notes}}
       template:
         metadata: {labels: {app: notes}}

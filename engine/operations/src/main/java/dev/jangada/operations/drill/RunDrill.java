@@ -74,6 +74,15 @@ public final class RunDrill implements AutoCloseable {
                     .isPresent();
         }
 
+        /** Whether a finding may come from damage in the repository, which a copy could heal. */
+        public boolean hasStoredDamage() {
+            return report.checks().stream()
+                    .anyMatch(check -> check.state() == DrillRecord.State.FAILED
+                            && Stream.of(Check.BACKUP, Check.VOLUMES)
+                                    .map(Check::code)
+                                    .anyMatch(check.name()::equals));
+        }
+
         /** Separates a fault in the backup from a blocked upgrade, and both from a drill that could not run. */
         public ExitCode exitCode() {
             return switch (report.verdict()) {
@@ -150,6 +159,7 @@ public final class RunDrill implements AutoCloseable {
             var backups = new Backups(repository);
             backup = find(backups);
             options.upgrade().ifPresent(target -> target.requirePossible(backups, backup));
+            workloads.requireKnown(moment == null ? backup.sourceName() : moment.sourceName(), repository, backup);
             drill = Drill.run(
                     new DrillRequest(
                             backups,

@@ -54,10 +54,34 @@ final class WorkloadCheck {
     }
 
     /**
-     * Drills the chosen workloads, and adds the statements to a report.
+     * Checks the names that the user has given, before anything is started.
      *
-     * @throws Problem if the user has named a workload that the backup lacks
+     * @throws Problem if one is unknown
      */
+    void requireKnown(String source, Repository repository, Backup backup) {
+        if (!options.workloads().names().isEmpty() && !options.workloads().equals(WorkloadChoice.ALL)) {
+            try (ObjectSource objects = cluster.sources().open(SourceName.parse(source))) {
+                options.workloads()
+                        .requireKnown(
+                                List.copyOf(stored(
+                                                objects,
+                                                SourceVolumes.of(objects).orElseThrow())
+                                        .keySet()),
+                                new DrillSchedule(repository, backup.cluster()).workloads());
+            }
+        }
+    }
+
+    private static Map<String, StoredWorkload> stored(ObjectSource objects, SourceVolumes volumes) {
+        List<VolumeBackup> data = Stream.concat(
+                        volumes.all().values().stream().filter(VolumeBackup::hasFiles), volumes.dumps().stream())
+                .distinct()
+                .toList();
+        return StoredWorkload.find(objects, data).stream()
+                .collect(Collectors.toMap(StoredWorkload::name, workload -> workload, (one, _) -> one, TreeMap::new));
+    }
+
+    /** Drills the chosen workloads, and adds the statements to a report. */
     DrillReport run(DrillReport report, Repository repository, Backup backup) {
         if (options.workloads().names().isEmpty()) {
             boolean hasData = report.results(CheckResult.State.PASSED).stream()
@@ -70,7 +94,7 @@ final class WorkloadCheck {
         try (ObjectSource objects = cluster.sources().open(SourceName.parse(report.source()))) {
             drill(objects, repository, backup);
         } catch (Problem problem) {
-            if (problem.is(DrillOperationMessage.UNKNOWN_WORKLOAD) || Interruption.caused(problem)) {
+            if (Interruption.caused(problem)) {
                 throw problem;
             }
             obstacle = Optional.of(
@@ -85,15 +109,7 @@ final class WorkloadCheck {
 
     private void drill(ObjectSource objects, Repository repository, Backup backup) {
         SourceVolumes volumes = SourceVolumes.of(objects).orElseThrow();
-        Map<String, StoredWorkload> stored = StoredWorkload.find(
-                        objects,
-                        Stream.concat(
-                                        volumes.all().values().stream().filter(VolumeBackup::hasFiles),
-                                        volumes.dumps().stream())
-                                .distinct()
-                                .toList())
-                .stream()
-                .collect(Collectors.toMap(StoredWorkload::name, workload -> workload, (one, _) -> one, TreeMap::new));
+        Map<String, StoredWorkload> stored = stored(objects, volumes);
         List<WorkloadRecord> history = new DrillSchedule(repository, backup.cluster()).workloads();
         List<StoredWorkload> chosen = options.workloads().inTurn(List.copyOf(stored.keySet()), history).stream()
                 .map(stored::get)
@@ -123,22 +139,38 @@ final class WorkloadCheck {
                     hasAllObjects,
                     cluster.stateFolder(),
                     listener::onCheckOutput));
-            int waiting = takeTurns(drill, chosen);
+            takeTurns(drill, chosen, history);
+            if (!drill.imagesWithoutPull().isEmpty()) {
+                results.add(CheckResult.notChecked(
+                        Check.WORKLOADS,
+                        DrillOperationMessage.IMAGES_ONLY_ON_NODE,
+                        String.join(", ", drill.imagesWithoutPull())));
+            }
             listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.REMOVING_WORKLOADS));
             List<String> left = drill.awaitRemoval();
             if (!left.isEmpty()) {
                 throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
             }
-            if (options.workloads().isNamed()
-                    && (waiting > 0
-                            || drilled.stream().anyMatch(each -> each.state() == DrilledWorkload.State.NOT_CHECKED))) {
-                throw new Problem(ExitCode.FAILED, DrillOperationMessage.NAMED_WORKLOAD_NOT_STARTED);
-            }
         }
+        chosen.stream()
+                .map(StoredWorkload::name)
+                .filter(options.workloads()::insistsOn)
+                .filter(name -> drilled.stream()
+                        .noneMatch(
+                                each -> each.name().equals(name) && each.state() != DrilledWorkload.State.NOT_CHECKED))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new Problem(ExitCode.FAILED, DrillOperationMessage.NAMED_WORKLOAD_NOT_CHECKED, name);
+                });
     }
 
-    /** Returns how many workloads must wait for the next drill. */
-    private int takeTurns(WorkloadDrill drill, List<StoredWorkload> chosen) {
+    private void takeTurns(WorkloadDrill drill, List<StoredWorkload> chosen, List<WorkloadRecord> history) {
+        Map<String, Long> rows = history.stream()
+                .collect(Collectors.toMap(
+                        WorkloadRecord::name,
+                        record -> record.lastStart()
+                                .map(start -> start.rows().orElse(0))
+                                .orElse(0L)));
         long begun = System.nanoTime();
         int done = 0;
         for (StoredWorkload workload : chosen) {
@@ -147,7 +179,7 @@ final class WorkloadCheck {
                 break;
             }
             listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.STARTING_WORKLOAD, workload.name()));
-            WorkloadDrill.Result result = drill.run(workload, left);
+            WorkloadDrill.Result result = drill.run(workload, rows.getOrDefault(workload.name(), 0L), left);
             // It had only the rest of the time, so it keeps its turn and comes first in the next drill.
             if (result.isOutOfTime() && done > 0 && result.workload().state() == DrilledWorkload.State.NOT_CHECKED) {
                 break;
@@ -162,8 +194,11 @@ final class WorkloadCheck {
         }
         int waiting = chosen.size() - done;
         if (waiting > 0) {
-            results.add(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.WORKLOADS_WAIT, waiting));
+            results.add(CheckResult.notChecked(
+                    Check.WORKLOADS,
+                    DrillOperationMessage.WORKLOADS_WAIT,
+                    waiting,
+                    chosen.get(done).name()));
         }
-        return waiting;
     }
 }

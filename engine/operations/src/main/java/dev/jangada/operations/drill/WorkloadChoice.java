@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which workloads a drill starts.
@@ -26,6 +26,8 @@ public record WorkloadChoice(List<Glob> names) {
 
     /** All of them, in turn. */
     public static final WorkloadChoice ALL = new WorkloadChoice(List.of(Glob.of("*")));
+
+    private static final int MAX_LISTED = 10;
 
     public WorkloadChoice {
         names = List.copyOf(names);
@@ -49,30 +51,45 @@ public record WorkloadChoice(List<Glob> names) {
         return settings.workloads() ? ALL : NONE;
     }
 
-    /** Whether the user has named the workloads, and so expects each of them to start. */
-    boolean isNamed() {
-        return !names.isEmpty() && !equals(ALL);
+    /** Whether the user has named a workload without a pattern, and so expects a result for it. */
+    boolean insistsOn(String workload) {
+        return names.stream().anyMatch(name -> name.isLiteral() && matches(name, workload));
+    }
+
+    /** A name may lack the kind, and the number of a replica. */
+    private static boolean matches(Glob name, String workload) {
+        String withoutKind = workload.replaceFirst("\\.[^.]*$", "");
+        return Stream.of(workload, withoutKind, withoutKind.replaceFirst("-\\d+$", ""))
+                .anyMatch(name::matches);
+    }
+
+    /**
+     * Refuses a name that matches no workload.
+     *
+     * @param history its workloads may be named too, so that a drill finds out that they are gone
+     */
+    void requireKnown(List<String> all, List<WorkloadRecord> history) {
+        for (Glob name : names) {
+            if (!equals(ALL)
+                    && Stream.concat(all.stream(), history.stream().map(WorkloadRecord::name))
+                            .noneMatch(each -> matches(name, each))) {
+                throw new Problem(
+                        ExitCode.USAGE,
+                        DrillOperationMessage.UNKNOWN_WORKLOAD,
+                        name.toString(),
+                        all.size(),
+                        all.stream()
+                                .limit(MAX_LISTED)
+                                .collect(Collectors.joining(", ", "", all.size() > MAX_LISTED ? ", ..." : "")));
+            }
+        }
     }
 
     /**
      * The chosen ones among the workloads of a backup, in the order of their turns: those that have waited longest come first, and alternate
      * with those that have failed, so that neither group keeps the other from being drilled.
-     *
-     * @throws Problem if a name matches none
      */
     List<String> inTurn(List<String> all, List<WorkloadRecord> history) {
-        BiPredicate<Glob, String> matches =
-                (glob, name) -> glob.matches(name) || glob.matches(name.replaceFirst("\\.[^.]*$", ""));
-        for (Glob glob : names) {
-            if (isNamed() && all.stream().noneMatch(name -> matches.test(glob, name))) {
-                throw new Problem(
-                        ExitCode.USAGE,
-                        DrillOperationMessage.UNKNOWN_WORKLOAD,
-                        glob.toString(),
-                        all.size(),
-                        all.stream().limit(10).collect(Collectors.joining(", ", "", all.size() > 10 ? ", ..." : "")));
-            }
-        }
         Map<String, Instant> tried =
                 history.stream().collect(Collectors.toMap(WorkloadRecord::name, WorkloadRecord::tried));
         Set<String> failed = history.stream()
@@ -82,7 +99,7 @@ public record WorkloadChoice(List<Glob> names) {
         var counts = new HashMap<Boolean, Integer>();
         var turns = new HashMap<String, Integer>();
         all.stream()
-                .filter(name -> names.stream().anyMatch(glob -> matches.test(glob, name)))
+                .filter(name -> names.stream().anyMatch(glob -> matches(glob, name)))
                 .sorted(Comparator.comparing(name -> tried.getOrDefault(name, Instant.MIN)))
                 .forEachOrdered(name -> turns.put(
                         name,

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * What a setup has found out. The volumes are not part of it, because the test of their Jobs can still change them.
  *
- * @param storageNotes what the user should know about object locks
+ * @param plannerNotes what the user should know about object locks, and about answers
  * @param typedUrl the URL for notifications, if it has no file yet
  * @param registries the workloads that are container registries
  */
@@ -19,7 +19,7 @@ record SetupFindings(
         Optional<Platform> platform,
         SetupRepository repository,
         SetupCopies copies,
-        List<LocalizedMessage> storageNotes,
+        List<LocalizedMessage> plannerNotes,
         SetupHosts hosts,
         Optional<NotifyUrl> typedUrl,
         List<String> registries) {}

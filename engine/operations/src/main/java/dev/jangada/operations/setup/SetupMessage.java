@@ -113,6 +113,7 @@ enum SetupMessage implements Message {
     SENTENCES,
     PAUSE,
     WORKLOAD_DRILLS,
+    NO_WORKLOAD_DRILLS,
     DATABASE_COMMANDS,
     UNPROTECTED,
     ADDRESS_IN_INVENTORY,

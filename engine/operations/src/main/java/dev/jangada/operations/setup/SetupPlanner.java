@@ -66,7 +66,8 @@ public final class SetupPlanner {
     private final SetupTarget target;
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
     private final ObjectNode sections = JsonNodeFactory.instance.objectNode();
-    private final List<LocalizedMessage> storageNotes = new ArrayList<>();
+    private final List<LocalizedMessage> notes = new ArrayList<>();
+    private Optional<Boolean> startsWorkloads = Optional.empty();
 
     private SetupPlanner(Cluster shell, SetupRequest request, SetupDialog dialog, Locale locale) {
         this.shell = shell;
@@ -166,7 +167,7 @@ public final class SetupPlanner {
                     platform,
                     repository,
                     copies,
-                    List.copyOf(storageNotes),
+                    List.copyOf(notes),
                     hosts,
                     planNotifications(),
                     RecoverySheet.registriesIn(api));
@@ -285,7 +286,7 @@ public final class SetupPlanner {
         String location = opener.location().toString();
         boolean isWanted = dialog.locks(PROTECT_FOR.toDays(), VersionedBucket.consequence(location, PROTECT_FOR));
         if (!isWanted) {
-            storageNotes.add(LocalizedMessage.of(SetupMessage.COULD_LOCK, location));
+            notes.add(LocalizedMessage.of(SetupMessage.COULD_LOCK, location));
         }
         return isWanted;
     }
@@ -302,8 +303,7 @@ public final class SetupPlanner {
     }
 
     private void noteLock(RepositoryLocation location, Duration period) {
-        storageNotes.add(
-                VersionedBucket.consequence(location.toString(), period).localized());
+        notes.add(VersionedBucket.consequence(location.toString(), period).localized());
     }
 
     /** A copy that the user asks for must work. One in the settings may be a disk that is not plugged in. */
@@ -414,10 +414,10 @@ public final class SetupPlanner {
         ObjectNode question = sections.objectNode();
         question.putObject(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), true);
         if (SettingsAdditions.to(target.file(), question, locale).added().contains(Setting.DRILL_WORKLOADS.key())) {
-            dialog.startsWorkloads().ifPresent(answer -> {
-                sections.remove(Setting.DRILL.key());
-                values.put(Setting.DRILL_WORKLOADS, answer.toString());
-            });
+            startsWorkloads = dialog.startsWorkloads();
+            if (startsWorkloads.equals(Optional.of(false))) {
+                notes.add(LocalizedMessage.of(SetupMessage.NO_WORKLOAD_DRILLS));
+            }
         }
     }
 
@@ -454,6 +454,8 @@ public final class SetupPlanner {
 
     private SettingsAdditions additions() {
         ObjectNode all = SettingsAdditions.tree(values).setAll(sections);
+        startsWorkloads.ifPresent(
+                answer -> all.withObjectProperty(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), answer));
         ObjectNode ordered = all.objectNode();
         Stream.of(Setting.values()).map(Setting::key).filter(all::has).forEach(key -> ordered.set(key, all.get(key)));
         return SettingsAdditions.to(target.file(), ordered, locale);

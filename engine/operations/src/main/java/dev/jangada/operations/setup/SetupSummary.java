@@ -44,7 +44,7 @@ public final class SetupSummary {
     private final Timer timer;
     private final SetupRepository repository;
     private final SetupCopies copies;
-    private final List<LocalizedMessage> storageNotes;
+    private final List<LocalizedMessage> plannerNotes;
     private final SetupHosts hosts;
 
     /** Why the storage cannot hold recorded changes. */
@@ -62,7 +62,7 @@ public final class SetupSummary {
         this.timer = timer;
         this.repository = found.repository();
         this.copies = found.copies();
-        this.storageNotes = found.storageNotes();
+        this.plannerNotes = found.plannerNotes();
         this.recorderObstacle = SetupRepository.recorderObstacle(cluster.repository());
         this.hosts = found.hosts();
         this.datastore = SetupDatastore.of(cluster, hosts);
@@ -269,7 +269,7 @@ public final class SetupSummary {
 
     /** What the user should know before confirming. */
     public List<LocalizedMessage> notes() {
-        var notes = new ArrayList<>(storageNotes);
+        var notes = new ArrayList<>(plannerNotes);
         hosts.results().stream()
                 .flatMap(result -> result.recoveryFaults().stream())
                 .limit(MAX_LISTED)

@@ -122,7 +122,13 @@ class WorkloadTurnsTest {
         assertThat(WorkloadChoice.parse(List.of("a/db", " b")).inTurn(ALL, List.of()))
                 .containsExactly(ALL.get(0), ALL.get(2), ALL.get(3));
         assertThat(WorkloadChoice.parse(List.of("All"))).isEqualTo(WorkloadChoice.ALL);
-        assertThatThrownBy(() -> WorkloadChoice.parse(List.of("a/d")).inTurn(ALL, List.of()))
+        assertThat(WorkloadChoice.parse(List.of("a/db")).insistsOn("a/db-12.statefulset"))
+                .isTrue();
+        assertThat(WorkloadChoice.parse(List.of("a")).insistsOn("a/db.statefulset"))
+                .isFalse();
+        WorkloadChoice.parse(List.of("a/gone"))
+                .requireKnown(ALL, List.of(new WorkloadRecord("a/gone.pod", State.FAILED, START, Optional.empty())));
+        assertThatThrownBy(() -> WorkloadChoice.parse(List.of("a/d")).requireKnown(ALL, List.of()))
                 .isInstanceOfSatisfying(
                         Problem.class,
                         problem -> assertThat(problem.message()).isEqualTo(DrillOperationMessage.UNKNOWN_WORKLOAD));

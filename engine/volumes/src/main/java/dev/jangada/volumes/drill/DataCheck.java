@@ -47,7 +47,9 @@ final class DataCheck {
             "The container has no|authentication failed|no password supplied|does not exist|no pg_hba|superuser: f|Access denied|Unauthorized",
             Pattern.CASE_INSENSITIVE);
 
-    /** How long a login is still tried after the probes have passed. */
+    private static final Pattern RECOVERING = Pattern.compile("starting up|not yet accepting|recovery mode");
+
+    /** How long a login is still tried after the probes have passed, or without probes, after the server has begun to listen. */
     private static final Duration LOGIN_PATIENCE = Duration.ofSeconds(30);
 
     /** Images with an init process keep the name of their entry point for ever. */
@@ -104,13 +106,16 @@ final class DataCheck {
         } else {
             awaitReady();
             databases.forEach(this::checkSqlite);
+            if (databases.isEmpty()) {
+                statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
+            }
         }
         runUserCommand();
     }
 
     /** Loads a dump into the server that has started on empty volumes, and checks it. */
     void ofDump(DumpFormat format, Consumer<Container> load) {
-        Container container = pod.container(workload.containerOf(format.kind()));
+        Container container = pod.databaseContainer(format.kind());
         // While an entry point initializes the directory, a temporary server accepts logins.
         Backoff.Pauses pauses = DrillPod.pauses(startLimit);
         while (!pod.isRunning()
@@ -168,7 +173,7 @@ final class DataCheck {
 
     /** The login decides whether a database is ready, because its probe may wait for other replicas. */
     private void checkServer(DatabaseKind kind, List<String> expected) {
-        Container container = pod.container(workload.containerOf(kind));
+        Container container = pod.databaseContainer(kind);
         String action = kind == DatabaseKind.POSTGRESQL
                 ? "postgres-drill"
                 : kind == DatabaseKind.MYSQL ? "mysql-drill" : "mongo-drill";
@@ -183,7 +188,10 @@ final class DataCheck {
                     judge(kind.title(), output, true);
                     return;
                 }
-                if (pod.hasProbes() && pod.isReady(node)) {
+                if (!RECOVERING.matcher(output.result.errors()).find()
+                        && (pod.hasProbes()
+                                ? pod.isReady(node)
+                                : run(container, "is-listening").exit() == 0)) {
                     probedAt = Collections.min(List.of(probedAt, pauses.elapsed()));
                 }
                 if (output.exit() != NO_LOGIN
@@ -216,7 +224,7 @@ final class DataCheck {
     }
 
     /** The script prints the number of rows of each table on a line, and the name of the database's own check after "check". */
-    private void judge(String title, Output output, boolean needsTables) {
+    private void judge(String title, Output output, boolean needsRows) {
         if (output.exit() == OTHER_DATABASE) {
             throw new Problem(ExitCode.CORRUPT, WorkloadMessage.OTHER_DATABASE, title);
         }
@@ -228,8 +236,8 @@ final class DataCheck {
                 .filter(line -> line.matches("\\d{1,18}"))
                 .mapToLong(Long::parseLong)
                 .summaryStatistics();
-        if (tables.getCount() == 0 && needsTables) {
-            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.NO_TABLES, title);
+        if (tables.getSum() == 0 && needsRows) {
+            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.NO_ROWS, title);
         }
         Optional<String> check = output.text
                 .lines()

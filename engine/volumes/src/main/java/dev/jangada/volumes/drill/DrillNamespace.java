@@ -73,6 +73,7 @@ final class DrillNamespace implements AutoCloseable {
      * @param bytes how much data they will get
      */
     void create(long bytes) {
+        statements.step(WorkloadMessage.WHILE_RESTORING);
         namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "baseline");
         var _ = temporary.create(VolumeApi.NAMESPACE, namespace);
         var _ = api.create(VolumeApi.NETWORK_POLICY, denyAll());
@@ -83,12 +84,12 @@ final class DrillNamespace implements AutoCloseable {
         PodIsolation.addition(manifest, admitted).ifPresent(field -> {
             throw new Problem(ExitCode.REFUSED, WorkloadMessage.CHANGED_BY_ADMISSION, field);
         });
-        PodConfiguration.copy(
+        statements.hide(PodConfiguration.copy(
                 context.objects(),
                 workload.namespace(),
                 manifest,
                 api,
-                context.hasAllObjects() ? ExitCode.CORRUPT : ExitCode.FAILED);
+                context.hasAllObjects() ? ExitCode.CORRUPT : ExitCode.FAILED));
         spec.claims().values().forEach(claim -> temporary.create(VolumeApi.PVC, claim));
         var waiting = new DrillPod(api, workload, admitted, statements::print);
         DrillNode found = waiting.awaitGate(context.hosts(), spec.claims().values());
@@ -140,14 +141,15 @@ final class DrillNamespace implements AutoCloseable {
 
     /** Cuts the network of the Pod, and lets its application start. */
     DataCheck start(Duration startLimit) {
+        statements.step(WorkloadMessage.WHILE_STARTING);
         Objects.requireNonNull(node).isolateAndStart();
         return new DataCheck(
                 PodExec.of(api.live()), workload, Objects.requireNonNull(pod), node, startLimit, statements);
     }
 
-    /** Says which images were not pulled. */
-    void noteImages() {
-        spec.imagesWithoutPull().forEach(image -> statements.notChecked(WorkloadMessage.IMAGE_ONLY_ON_NODE, image));
+    /** The images that were not pulled. */
+    List<String> imagesWithoutPull() {
+        return spec.imagesWithoutPull();
     }
 
     /** Does not wait, so that Kubernetes removes it while the next workload is restored. */

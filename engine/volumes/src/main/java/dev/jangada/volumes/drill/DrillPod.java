@@ -3,6 +3,7 @@ package dev.jangada.volumes.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.model.Json;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -45,6 +47,7 @@ final class DrillPod {
     private final Consumer<String> output;
     private final Map<String, Instant> since = new HashMap<>();
     private ObjectNode pod;
+    private Optional<String> database = Optional.empty();
 
     /** @param output receives the end of the log of a container that has failed */
     DrillPod(VolumeApi api, StoredWorkload workload, ObjectNode pod, Consumer<String> output) {
@@ -64,6 +67,13 @@ final class DrillPod {
                 VolumeApi.namespace(pod),
                 VolumeApi.name(pod),
                 original.path("name").asText());
+    }
+
+    /** The container of a database server, whose last error may be stored. */
+    Container databaseContainer(DatabaseKind kind) {
+        Container found = container(workload.containerOf(kind));
+        database = Optional.of(found.name());
+        return found;
     }
 
     /** Waits until the volumes are mounted and the gate runs. */
@@ -170,6 +180,7 @@ final class DrillPod {
         throw FATAL_LINE
                 .matcher(log)
                 .results()
+                .filter(_ -> database.equals(Optional.of(name)))
                 .findFirst()
                 .map(line -> new Problem(
                         ExitCode.CORRUPT,

@@ -98,8 +98,16 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
                     .put("claimName", VolumeApi.name(Objects.requireNonNull(claims.get(claim))));
             return volume;
         }
-        if (original.findValue("serviceAccountToken") != null) {
-            volume.putObject("emptyDir");
+        if (original.has("projected")) {
+            // Other sources are tokens and certificates, with which the copy would be its original.
+            ObjectNode projected = volume.putObject("projected").setAll(original.withObjectProperty("projected"));
+            projected
+                    .putArray("sources")
+                    .addAll(original.at("/projected/sources")
+                            .valueStream()
+                            .filter(source -> Stream.of("secret", "configMap", "downwardAPI")
+                                    .anyMatch(source::has))
+                            .toList());
             return volume;
         }
         return original;

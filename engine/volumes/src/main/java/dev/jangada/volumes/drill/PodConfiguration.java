@@ -8,7 +8,9 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.VolumeApi;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +31,11 @@ final class PodConfiguration {
      *
      * @param from the namespace in the backup
      * @param ifMissing the exit code if the backup lacks an object that the Pod needs
+     * @return the lines of the values in the Secrets
      */
-    static void copy(ObjectSource objects, String from, JsonNode manifest, VolumeApi api, ExitCode ifMissing) {
+    static List<String> copy(ObjectSource objects, String from, JsonNode manifest, VolumeApi api, ExitCode ifMissing) {
         var done = new HashSet<List<Object>>();
+        var secrets = new ArrayList<String>();
         for (Reference reference : references(manifest)) {
             Optional<KubeObject> found = objects.kinds()
                     .find(reference.kind.groupKind())
@@ -46,8 +50,18 @@ final class PodConfiguration {
             }
             if (found.isPresent() && done.add(List.of(reference.kind, reference.name))) {
                 var _ = api.create(reference.kind, copyOf(found.get(), VolumeApi.namespace(manifest)));
+                if (reference.kind.equals(VolumeApi.SECRET)) {
+                    found.get()
+                            .tree()
+                            .path("data")
+                            .forEach(value -> new String(
+                                            Base64.getMimeDecoder().decode(value.asText()), StandardCharsets.UTF_8)
+                                    .lines()
+                                    .forEach(secrets::add));
+                }
             }
         }
+        return secrets;
     }
 
     private static ObjectNode copyOf(KubeObject original, String namespace) {

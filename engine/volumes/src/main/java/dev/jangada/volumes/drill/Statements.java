@@ -9,6 +9,7 @@ import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,17 +18,23 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a drill says about one workload. Each text begins with the name of the workload, and keeps the code of its message. */
 final class Statements {
+
+    /** Shorter values, such as a user name, are also ordinary words. */
+    private static final int MIN_SECRET_LENGTH = 6;
 
     private final String workload;
     private final Consumer<String> output;
     private final List<DrillRecord.Check> all = new ArrayList<>();
     private final List<LocalizedMessage> details = new ArrayList<>();
+    private final List<String> secrets = new ArrayList<>();
     private OptionalLong rows = OptionalLong.empty();
     private Optional<Duration> restore = Optional.empty();
     private boolean isUnknown;
+    private WorkloadMessage step = WorkloadMessage.WHILE_RESTORING;
 
     /** @param output receives what is printed, but not stored */
     Statements(String workload, Consumer<String> output) {
@@ -37,6 +44,27 @@ final class Statements {
 
     void print(String line) {
         output.accept(line);
+    }
+
+    /** Keeps values out of what the containers contribute to later texts. */
+    void hide(List<String> values) {
+        values.stream().filter(value -> value.length() >= MIN_SECRET_LENGTH).forEach(secrets::add);
+    }
+
+    /** Says what the drill waits for from now on. */
+    void step(WorkloadMessage next) {
+        step = next;
+    }
+
+    void outOfTime() {
+        unknown(WorkloadMessage.OUT_OF_TIME, LocalizedMessage.of(step));
+    }
+
+    /** A database cannot notice that its files are older or emptier than they should be. */
+    void compareRows(long earlier) {
+        if (restore.isPresent() && !isUnknown && rows.orElse(0) < earlier / 2) {
+            unknown(WorkloadMessage.FEWER_ROWS, rows.orElse(0), earlier);
+        }
     }
 
     /** Adds to the next {@link #started}. */
@@ -54,7 +82,7 @@ final class Statements {
 
     /** The data has started, from its files or from its dump. */
     void started(WorkloadMessage how, long bytes, Duration took) {
-        restore = restore.or(() -> Optional.of(took));
+        restore = restore.or(() -> Optional.of(took.truncatedTo(ChronoUnit.MILLIS)));
         add(
                 DrillRecord.State.PASSED,
                 how,
@@ -85,13 +113,28 @@ final class Statements {
     }
 
     private void add(DrillRecord.State state, Message message, List<LocalizedMessage> sentences) {
-        List<Remark> texts = sentences.stream().map(Remark::of).toList();
+        List<Remark> texts = sentences.stream()
+                .map(sentence -> state == DrillRecord.State.PASSED
+                        ? sentence
+                        : LocalizedMessage.of(
+                                sentence.message(),
+                                sentence.arguments().stream()
+                                        .map(this::withoutSecrets)
+                                        .toArray()))
+                .map(Remark::of)
+                .toList();
         Function<Function<Remark, String>, String> join =
                 language -> texts.stream().map(language).collect(Collectors.joining(" ", workload + ": ", ""));
         all.add(new DrillRecord.Check(
                 "workloads",
                 state,
                 new Remark(message.code(), join.apply(Remark::english), join.apply(Remark::portuguese))));
+    }
+
+    private @Nullable Object withoutSecrets(@Nullable Object argument) {
+        return argument instanceof String text
+                ? secrets.stream().reduce(text, (rest, secret) -> rest.replace(secret, "***"))
+                : argument;
     }
 
     WorkloadDrill.Result result(boolean isOutOfTime) {
@@ -102,6 +145,18 @@ final class Statements {
             state = DrilledWorkload.State.NOT_CHECKED;
         } else {
             state = isUnknown ? DrilledWorkload.State.STARTED : DrilledWorkload.State.PASSED;
+        }
+        if (state == DrilledWorkload.State.STARTED) {
+            Remark caveat = Remark.of(LocalizedMessage.of(WorkloadMessage.ONLY_STARTED));
+            all.replaceAll(check -> check.state() != DrillRecord.State.PASSED
+                    ? check
+                    : new DrillRecord.Check(
+                            check.name(),
+                            check.state(),
+                            new Remark(
+                                    check.text().code(),
+                                    check.text().english() + " " + caveat.english(),
+                                    check.text().portuguese() + " " + caveat.portuguese())));
         }
         return new WorkloadDrill.Result(
                 new DrilledWorkload(workload, state, restore, rows), List.copyOf(all), isOutOfTime);

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * A database in the files of a volume backup. A drill must find the same one running.
@@ -33,6 +34,7 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
     private static final int MAX_SQLITE_HEADERS = 200;
     private static final int MAX_SQLITE_DATABASES = 20;
     private static final int SQLITE_MIN_PAGE_BYTES = 512;
+    private static final Pattern SQLITE_NAME = Pattern.compile("(?s).+\\.(db|sqlite3?)");
 
     /** The databases that a drill can check in the volumes of a workload. */
     static List<StoredDatabase> find(StoredWorkload workload, VolumeStore store) {
@@ -65,7 +67,12 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
         }
         byte[] header = DatabaseKind.SQLITE_HEADER.getBytes(StandardCharsets.US_ASCII);
         candidates.stream()
-                .filter(path -> Arrays.equals(header, head(files, path, header.length)))
+                .filter(path -> {
+                    byte[] first = head(files, path, header.length);
+                    // Other products use these names too, but no format begins with zeros only.
+                    return Arrays.equals(first, header)
+                            || (SQLITE_NAME.matcher(path).matches() && Arrays.equals(first, new byte[header.length]));
+                })
                 .limit(MAX_SQLITE_DATABASES)
                 .forEach(path -> found.add(new StoredDatabase(DatabaseKind.SQLITE, claim, path, "")));
         return found;
@@ -74,7 +81,7 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
     private static boolean mayBeSqlite(Node node, VolumeBackup backup) {
         return node.type() == NodeType.FILE
                 && node.size() > 0
-                && (node.name().matches(".+\\.(db|sqlite3?)")
+                && (SQLITE_NAME.matcher(node.name()).matches()
                         || (node.size() % SQLITE_MIN_PAGE_BYTES == 0
                                 && backup.summary().database().equals(Optional.of(DatabaseKind.SQLITE.title()))));
     }

@@ -15,7 +15,6 @@ import dev.jangada.problem.OnOff;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
-import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -23,18 +22,19 @@ import dev.jangada.volumes.store.VolumeName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A workload as a backup has it: one of its running Pods, with the data of that Pod.
+ * A workload as a backup has it: one of its Pods, with the data of that Pod.
  *
  * @param name {@code NAMESPACE/NAME.KIND}
  * @param files the volume backups, by the name of the PVC. A PVC without one is missing here
@@ -45,22 +45,40 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
     private static final String SWITCH_ANNOTATION = "jangada.dev/drill";
 
     /**
-     * Finds the workloads that have backed-up data, sorted by name.
+     * Finds the workloads that have a Pod and backed-up data.
      *
      * @param data the volume backups and dumps that belong to the objects
      */
     public static List<StoredWorkload> find(ObjectSource objects, Collection<VolumeBackup> data) {
         Map<VolumeName, VolumeBackup> byName =
                 data.stream().collect(Collectors.toMap(VolumeBackup::name, each -> each));
-        var found = new ConcurrentSkipListMap<String, StoredWorkload>();
+        var pods = new ConcurrentLinkedQueue<StoredWorkload>();
         objects.kinds().find(PodTemplates.POD).ifPresent(kind -> {
             var _ = objects.read(
-                    kind,
-                    Selection.ALL,
-                    pod -> of(pod.tree(), byName)
-                            .ifPresent(workload -> found.merge(workload.name, workload, StoredWorkload::preferred)));
+                    kind, Selection.ALL, pod -> of(pod.tree(), byName).ifPresent(pods::add));
         });
-        return List.copyOf(found.values());
+        return pods.stream()
+                .sorted(Comparator.comparing(each -> VolumeApi.name(each.pod)))
+                .collect(Collectors.groupingBy(StoredWorkload::name, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(StoredWorkload::withOwnData)
+                .toList();
+    }
+
+    /** Replicas with PVCs of their own may be shards, so each counts as a workload, under the name of its Pod. */
+    private static Stream<StoredWorkload> withOwnData(List<StoredWorkload> replicas) {
+        StoredWorkload first = replicas.getFirst();
+        String kind = first.name.substring(first.name.lastIndexOf('.'));
+        if (kind.equals(".deployment")
+                || replicas.stream().allMatch(each -> each.files.equals(first.files) && each.dump.equals(first.dump))) {
+            return Stream.of(first);
+        }
+        var dumps = new HashSet<VolumeBackup>();
+        return replicas.stream()
+                .map(each -> new StoredWorkload(
+                        VolumeApi.fullName(each.pod) + kind, each.pod, each.files, each.dump.filter(dumps::add)))
+                .filter(each -> !each.files.isEmpty() || each.dump.isPresent());
     }
 
     private static Optional<StoredWorkload> of(JsonNode pod, Map<VolumeName, VolumeBackup> data) {
@@ -68,7 +86,7 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
         boolean isWanted = OnOff.parse(UserText.trimmed(VolumeApi.annotation(pod, SWITCH_ANNOTATION)))
                 .orElse(true);
         // A Job would do its work again, and then end.
-        if (!isWanted || !Pods.isRunning(pod) || TemporaryObjects.isTemporary(pod) || controller.endsWith(".job")) {
+        if (!isWanted || !Pods.isUser(pod) || controller.endsWith(".job")) {
             return Optional.empty();
         }
         String namespace = VolumeApi.namespace(pod);
@@ -86,17 +104,6 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
         return files.isEmpty() && dump.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredWorkload(namespace + "/" + controller, pod, files, dump));
-    }
-
-    /** The primary of a replicated database has the newest data. */
-    private static StoredWorkload preferred(StoredWorkload one, StoredWorkload other) {
-        return Collections.min(
-                List.of(one, other),
-                Comparator.comparing((StoredWorkload each) -> each.pod
-                                .at("/metadata/labels")
-                                .valueStream()
-                                .noneMatch(label -> label.asText().matches("primary|master")))
-                        .thenComparing(each -> VolumeApi.name(each.pod)));
     }
 
     String namespace() {

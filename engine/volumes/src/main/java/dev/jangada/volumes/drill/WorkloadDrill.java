@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -74,6 +75,7 @@ public final class WorkloadDrill {
     private final VolumeApi api;
     private final VolumeStore store;
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
+    private final Set<String> imagesWithoutPull = new ConcurrentSkipListSet<>();
 
     /** Removes what killed drills have left. */
     public WorkloadDrill(Context context) {
@@ -84,8 +86,12 @@ public final class WorkloadDrill {
                 api, context.stateFolder(), Selection.ALL, context.storage().warnings());
     }
 
-    /** Drills one workload. Whatever goes wrong is part of the result. */
-    public Result run(StoredWorkload workload, Duration limit) {
+    /**
+     * Drills one workload. Whatever goes wrong is part of the result.
+     *
+     * @param earlierRows how many rows its last drill has counted, or 0
+     */
+    public Result run(StoredWorkload workload, long earlierRows, Duration limit) {
         var statements = new Statements(workload.name(), context.output());
         boolean isOutOfTime;
         try (Background<Boolean> work = Background.start(() -> {
@@ -101,8 +107,9 @@ public final class WorkloadDrill {
             isOutOfTime = !work.isDone() || !work.await();
         }
         if (isOutOfTime) {
-            statements.unknown(WorkloadMessage.OUT_OF_TIME);
+            statements.outOfTime();
         }
+        statements.compareRows(earlierRows);
         return statements.result(isOutOfTime);
     }
 
@@ -154,7 +161,7 @@ public final class WorkloadDrill {
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             copy.start(Collections.max(List.of(MIN_START_LIMIT, took))).ofFiles(databases);
             statements.started(WorkloadMessage.FILES_STARTED, workload.bytes(), took);
-            copy.noteImages();
+            imagesWithoutPull.addAll(copy.imagesWithoutPull());
         }
         if (workload.isLive()) {
             statements.unknown(WorkloadMessage.COPIED_LIVE);
@@ -162,7 +169,7 @@ public final class WorkloadDrill {
         Pods.claims(workload.pod()).values().stream()
                 .filter(claim -> !workload.files().containsKey(claim))
                 .distinct()
-                .forEach(claim -> statements.notChecked(WorkloadMessage.PVC_WITHOUT_BACKUP, claim));
+                .forEach(claim -> statements.unknown(WorkloadMessage.PVC_WITHOUT_BACKUP, claim));
     }
 
     /** An entry point would fill an empty directory, and the application would look healthy. */
@@ -209,6 +216,11 @@ public final class WorkloadDrill {
         var copy = new DrillNamespace(context, workload, postgres, limit, statements);
         namespaces.add(copy.name());
         return copy;
+    }
+
+    /** The images that have started so far, but did not come from a registry. */
+    public List<String> imagesWithoutPull() {
+        return List.copyOf(imagesWithoutPull);
     }
 
     /**

@@ -224,6 +224,7 @@ case $1 in
   mongo-check) program mongorestore >/dev/null ;;
   mongo-load) load "$2" into_mongo "$3" ;;
   is-initializing) grep -qa entrypoint /proc/1/cmdline ;;
+  is-listening) grep -qs ' 0A ' /proc/net/tcp /proc/net/tcp6 || grep -q ' 00010000 ' /proc/net/unix ;;
   postgres-start)
     # Starts the data directory $2 of an operator by itself, with a socket in $PGHOST.
     version=$(cat "$2/PG_VERSION")
@@ -256,6 +257,9 @@ case $1 in
   mysql-drill)
     # Further arguments are the data directories in the backup.
     shift
+    # The server may have its socket from an argument, which the client does not know.
+    socket=${MYSQL_UNIX_PORT:-$(sed -n '/mysqlx/d; s|.* 00010000 .* \(/.*\)|\1|p' /proc/net/unix | head -n 1)}
+    [ -z "$socket" ] || export MYSQL_UNIX_PORT="$socket"
     log_in_to_mysql
     directory=$(echo 'SELECT @@datadir' | ask_mysql) || exit
     found=
