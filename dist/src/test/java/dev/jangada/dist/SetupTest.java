@@ -51,6 +51,8 @@ final class SetupTest {
             PackageHost node1 = prepare(lab);
             lab.installPostgres();
             new Postgres(lab, "billing").create("local-path");
+            lab.awaitReady("billing", Postgres.POD);
+            new Postgres(lab, "billing").query("CREATE TABLE invoices AS SELECT generate_series(1, 42)");
             Instant start = Instant.now();
 
             var terminal = new HostTerminal(node1, "jangada setup");
@@ -60,6 +62,7 @@ final class SetupTest {
             terminal.answer("Repository:", "/srv/backups");
             terminal.answer("Copy, or Enter to skip:", "/srv/copy");
             terminal.answer("Are they the same? [y/N]", "y");
+            terminal.answer("Start workloads in drills? [y/N]", "y");
             terminal.answer("shown), or Enter to skip:", PackageHost.WEBHOOK_URL);
             terminal.answer("first backup? [y/N]", "y");
 
@@ -67,6 +70,7 @@ final class SetupTest {
             assertThat(terminal.screen())
                     .containsPattern("Installer:\\s+kubeadm")
                     .contains("2 PVCs", "volumes.pause", "volumes.databaseCommands")
+                    .containsIgnoringWhitespaces("PostgreSQL has 42 rows")
                     .doesNotContain(PackageHost.WEBHOOK_URL);
             assertNamespaceComesBack(lab, node1);
             assertAnotherClusterGetsItsOwnUnits(lab, node1);
@@ -83,11 +87,14 @@ final class SetupTest {
             terminal.answer("Repositório:", "/srv/backups");
             terminal.answer("Cópia, ou Enter para pular:", "/srv/copy");
             terminal.answer("São iguais? [s/N]", "s");
+            terminal.answer("nos simulados? [s/N]", "n");
             terminal.answer("exibida), ou Enter para pular:", PackageHost.WEBHOOK_URL);
             terminal.answer("primeiro backup? [s/N]", "s");
 
             assertProtected(node1, terminal, start);
-            assertThat(terminal.screen()).containsPattern("Instalador:\\s+Kubespray");
+            assertThat(terminal.screen())
+                    .containsPattern("Instalador:\\s+Kubespray")
+                    .containsIgnoringWhitespaces("(drill.workloads: false)");
             assertNamespaceComesBack(lab, node1);
         }
     }

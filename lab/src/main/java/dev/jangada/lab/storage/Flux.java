@@ -14,7 +14,8 @@ public record Flux(VolumeLab lab) {
     /** The namespace of the Kustomization {@code apps}. */
     public static final String NAMESPACE = "flux-system";
 
-    private static final String SOURCE_DEFINITION = """
+    private static String sourceDefinition(String kind) {
+        return """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition
             metadata: {name: %2$s.source.toolkit.fluxcd.io}
@@ -24,7 +25,8 @@ public record Flux(VolumeLab lab) {
               names: {kind: %1$s, plural: %2$s}
               versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
             ---
-            """;
+            """.formatted(kind, kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s");
+    }
 
     /** Starts the controller, which applies some manifests every two seconds. */
     public void start(String manifests) {
@@ -36,8 +38,7 @@ public record Flux(VolumeLab lab) {
         lab.apply(
                 NAMESPACE,
                 Stream.of("GitRepository", "OCIRepository", "Bucket", "ExternalArtifact")
-                                .map(kind -> SOURCE_DEFINITION.formatted(
-                                        kind, kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s"))
+                                .map(Flux::sourceDefinition)
                                 .collect(Collectors.joining())
                         + """
                 apiVersion: v1

@@ -288,11 +288,13 @@ END
   sqlite-drill)
     program sqlite3 python3 >/dev/null
     [ -s "$2" ] || exit 91
-    result=$(echo 'PRAGMA integrity_check;' | ask_sqlite "$2" 2>&1) && [ "$result" = ok ] || sqlite_failed "$result"
+    result=$(echo 'PRAGMA integrity_check;' | ask_sqlite "$2" 2>&1)
+    [ "$result" = ok ] || sqlite_failed "$result"
     result=$(ask_sqlite "$2" 2>&1 <<'END'
 SELECT 'SELECT count(*) FROM "' || replace(name, '"', '""') || '";' FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND rootpage > 0;
 END
-    ) && result=$(printf '%s\n' "$result" | ask_sqlite "$2" 2>&1) || sqlite_failed "$result"
+    ) || sqlite_failed "$result"
+    result=$(printf '%s\n' "$result" | ask_sqlite "$2" 2>&1) || sqlite_failed "$result"
     printf '%s\ncheck integrity_check\n' "$result"
     ;;
   *) exit 2 ;;
