@@ -387,20 +387,22 @@ final class WorkloadDrillTest {
     @Order(4)
     void aLargerDatabaseIsDrilledAndRestored() {
         int rows = Integer.getInteger("jangada.megabytes", 50) * 1000;
-        new Postgres(lab, "kept").query("""
+        lab.apply("large", postgres("local-path"));
+        lab.awaitReady("large", Postgres.POD);
+        new Postgres(lab, "large").query("""
                 ALTER SYSTEM SET max_wal_size = '32MB'; SELECT pg_reload_conf();
                 CREATE TABLE large AS SELECT id, (SELECT string_agg(md5(id || '-' || n), '') FROM generate_series(1, 27) n) FROM generate_series(1, %d) id;
                 ALTER TABLE large ADD PRIMARY KEY (id); VACUUM large; CHECKPOINT; CHECKPOINT""".formatted(rows));
         trial.succeeds("backup", "create", "--volumes");
         for (int round = 0; round < Integer.getInteger("jangada.rounds", 1); round++) {
             double without = seconds(() -> trial.succeeds("backup", "drill", "--workloads=none"));
-            double with = seconds(() -> trial.succeeds("backup", "drill", "--workloads=kept/db"));
-            assertThat(lastDrill().at("/workloads/0/rows").asInt()).isEqualTo(rows + 10);
+            double with = seconds(() -> trial.succeeds("backup", "drill", "--workloads=large/db"));
+            assertThat(lastDrill().at("/workloads/0/rows").asInt()).isEqualTo(rows);
             nothingOfADrillRemains();
             String copy = "copy" + round;
             double restore = seconds(() -> {
-                new VolumeTrial(lab, "kept", backups)
-                        .restore("--namespace-mapping=kept=" + copy, "--volumes=provision");
+                new VolumeTrial(lab, "large", backups)
+                        .restore("--namespace-mapping=large=" + copy, "--volumes=provision");
                 lab.awaitReady(copy, Postgres.POD);
             });
             assertThat(new Postgres(lab, copy).query("SELECT count(*) FROM large"))

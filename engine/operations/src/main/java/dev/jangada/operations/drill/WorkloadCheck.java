@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,13 +62,10 @@ final class WorkloadCheck {
     void requireKnown(String source, Repository repository, Backup backup) {
         if (!options.workloads().names().isEmpty() && !options.workloads().equals(WorkloadChoice.ALL)) {
             try (ObjectSource objects = cluster.sources().open(SourceName.parse(source))) {
+                Set<String> names =
+                        stored(objects, SourceVolumes.of(objects).orElseThrow()).keySet();
                 options.workloads()
-                        .requireKnown(
-                                List.copyOf(stored(
-                                                objects,
-                                                SourceVolumes.of(objects).orElseThrow())
-                                        .keySet()),
-                                new DrillSchedule(repository, backup.cluster()).workloads());
+                        .requireKnown(List.copyOf(names), new DrillSchedule(repository, backup.cluster()).workloads());
             }
         }
     }
@@ -115,10 +113,14 @@ final class WorkloadCheck {
                 .map(stored::get)
                 .toList();
         boolean hasAllObjects = backup.complete() && backup.holds() == Backup.Holds.ALL;
-        // A workload whose volume backup is missing is not gone, but the check of the volumes fails then.
+        // That ends a failure, so a backup of some namespaces, or one whose volume data is lost, must not decide it.
+        boolean showsWhatIsGone =
+                (hasAllObjects || (backup.complete() && options.source().equals(SourceName.StoredBackup.LATEST)))
+                        && volumes.missing().isEmpty()
+                        && volumes.catalog().damaged().isEmpty();
         history.stream()
                 .map(WorkloadRecord::name)
-                .filter(name -> backup.complete() && !stored.containsKey(name))
+                .filter(name -> showsWhatIsGone && !stored.containsKey(name))
                 .forEach(name -> drilled.add(DrilledWorkload.gone(name)));
         if (chosen.isEmpty()) {
             results.add(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.NO_WORKLOADS));
@@ -152,6 +154,11 @@ final class WorkloadCheck {
                 throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
             }
         }
+        requireResults(chosen);
+    }
+
+    /** A script that names a workload must not take a drill without it for a success. */
+    private void requireResults(List<StoredWorkload> chosen) {
         chosen.stream()
                 .map(StoredWorkload::name)
                 .filter(options.workloads()::insistsOn)
