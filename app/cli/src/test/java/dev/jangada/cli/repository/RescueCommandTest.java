@@ -143,7 +143,12 @@ class RescueCommandTest {
         for (Path file : files(RELEASED.resolve("snapshots"))) {
             server.put("backups", "prod/" + RELEASED.relativize(file), Files.readAllBytes(file));
         }
-        advice.solve(FindingType.LOCKS_MISSING);
+        // Otherwise the finding would end only if the renewal came in a later second than the upload.
+        assertThat(advice.follow(FindingType.LOCKS_MISSING))
+                .contains(files(RELEASED.resolve("snapshots")).size() + " were set");
+        assertThat(run("status --timeout 120s --config " + folder.resolve("jangada.yaml"))
+                        .out())
+                .containsPattern("object lock +on +protected until");
 
         server.createBucket("plain");
         String plain = "s3:" + server.endpoint() + "/plain";

@@ -206,6 +206,13 @@ final class LockRenewer {
                 Instant until = lock(versions, original.get(), bucket.location());
                 earliest.accumulateAndGet(until, BinaryOperator.minBy(Comparator.naturalOrder()));
                 files.increment();
+                // The status asks for the lock of the newest version of a snapshot, which a mirror may have uploaded
+                // again.
+                if (file.handle().kind() == FileKind.SNAPSHOT
+                        && !original.get().equals(file.latest())
+                        && isIntact(versions, file, original)) {
+                    var _ = lock(versions, file.latest(), bucket.location());
+                }
             }
         } catch (MissingFileException e) {
             throw new Problem(e, ExitCode.FAILED, VersionsMessage.LOCK_NOT_CONFIRMED, bucket.location(), file.handle());
