@@ -70,7 +70,7 @@ final class SetupTest {
             assertThat(terminal.screen())
                     .containsPattern("Installer:\\s+kubeadm")
                     .contains("2 PVCs", "volumes.pause", "volumes.databaseCommands")
-                    .containsIgnoringWhitespaces("PostgreSQL has 42 rows")
+                    .containsIgnoringWhitespaces("2 of 2 workloads started")
                     .doesNotContain(PackageHost.WEBHOOK_URL);
             assertNamespaceComesBack(lab, node1);
             assertAnotherClusterGetsItsOwnUnits(lab, node1);

@@ -89,6 +89,14 @@ final class RunTable {
                             numbers.getOrDefault("removed", 0L),
                             Instant.ofEpochSecond(numbers.get("changesSince")));
         }
+        if (numbers.containsKey("workloadsStarted")) {
+            return ": "
+                    + terminal.text(
+                            ScheduleCommandMessage.DRILLED_WITH_WORKLOADS,
+                            terminal.text(ScheduleCommandMessage.DRILLED, numbers.get("objects")),
+                            numbers.get("workloadsStarted"),
+                            numbers.get("workloads"));
+        }
         Message sentence = switch (result.step()) {
             case CREATE -> ScheduleCommandMessage.CREATED;
             case VERIFY -> ScheduleCommandMessage.VERIFIED;

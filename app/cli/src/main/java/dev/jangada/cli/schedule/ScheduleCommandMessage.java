@@ -61,6 +61,7 @@ public enum ScheduleCommandMessage implements Message {
     COLUMN_RESULT,
     STEP_DRILL,
     DRILLED,
+    DRILLED_WITH_WORKLOADS,
     OUTCOME_NOT_RUN,
     LAST_DRILL_RUN,
     DRILL_DETACHED,

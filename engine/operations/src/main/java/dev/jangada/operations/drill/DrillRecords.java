@@ -13,6 +13,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,23 @@ final class DrillRecords {
 
     static DrillRecord of(DrillReport report, List<DrilledWorkload> workloads, Duration took) {
         DrillReport.Counts counts = report.counts();
+        var numbers = new HashMap<>(Map.of(
+                "revision",
+                report.revision(),
+                "keys",
+                counts.keys(),
+                "objects",
+                counts.objects(),
+                "equal",
+                counts.equal(),
+                "decrypted",
+                counts.decrypted()));
+        workloads.stream()
+                .filter(workload -> workload.state() != DrilledWorkload.State.GONE)
+                .forEach(workload -> {
+                    numbers.merge("workloads", 1L, Long::sum);
+                    numbers.merge("workloadsStarted", workload.hasStarted() ? 1L : 0L, Long::sum);
+                });
         return new DrillRecord(
                 report.source(),
                 report.asOf(),
@@ -43,12 +61,7 @@ final class DrillRecords {
                 report.steps().stream()
                         .map(step -> new DrillRecord.Step(Remark.of(LocalizedMessage.of(step.step())), step.time()))
                         .toList(),
-                Map.of(
-                        "revision", report.revision(),
-                        "keys", counts.keys(),
-                        "objects", counts.objects(),
-                        "equal", counts.equal(),
-                        "decrypted", counts.decrypted()),
+                numbers,
                 workloads);
     }
 
