@@ -55,6 +55,8 @@ class DrillsInBrowserTest {
                     .as("a drill needs a host, or its two programs")
                     .contains("Data last started", "shop/db.statefulset", "1,250,300", "only started")
                     .doesNotContain("jangada backup drill");
+            assertThat(tab.run("document.querySelector('thead').innerText").asText())
+                    .containsIgnoringWhitespaces("Workload Drill Data last started Restore Rows");
             Looks.inBothLanguages(tab, server.address() + "/drills?", "drills");
             tab.click("Open the report");
             tab.await("Starting etcd");

@@ -182,7 +182,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                         titles.get(0),
                         titles.get(1),
                         titles.get(2),
-                        column(".num", titles.get(3)),
+                        column(".num.wide", titles.get(3)),
                         column(".num.wide", titles.get(4))),
                 workloads.stream().map(workload -> {
                     Mark mark = switch (workload.state()) {
@@ -196,7 +196,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                             rowHead(workload.name()),
                             td(mark.with(workload.state().title())),
                             td(start.map(known -> format.dayAndTime(known.time()))),
-                            tag("td.num", start.map(known -> format.took(known.restore()))),
+                            tag("td.num.wide", start.map(known -> format.took(known.restore()))),
                             tag(
                                     "td.num.wide",
                                     start.stream()
