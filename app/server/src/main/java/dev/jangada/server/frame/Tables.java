@@ -3,6 +3,7 @@ package dev.jangada.server.frame;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.server.html.Html;
 import java.util.stream.Stream;
@@ -26,7 +27,10 @@ public final class Tables {
     public static Html columns(Object... columns) {
         return tag(
                 "thead",
-                tr(Stream.of(columns).map(column -> column instanceof Message name ? column("", name) : column)));
+                tr(Stream.of(columns)
+                        .map(column -> column instanceof Message || column instanceof LocalizedMessage
+                                ? column("", column)
+                                : column)));
     }
 
     /**
