@@ -418,4 +418,32 @@ final class WorkloadDrillTest {
         work.run();
         return (System.nanoTime() - start) / 1e9;
     }
+
+    @Test
+    @Order(5)
+    void noVolumeIsAddedWhileThatOfAnEarlierDrillCannotBeDeleted() {
+        lab.apply("stuck", podWithVolume("files", VolumeLab.SHELL_IMAGE, "touch /data/file") + """
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata:
+                  name: pvc-of-earlier
+                  annotations: {pv.kubernetes.io/provisioned-by: example.com/stopped}
+                spec:
+                  capacity: {storage: 1Gi}
+                  accessModes: [ReadWriteOnce]
+                  csi: {driver: stopped.example.com, volumeHandle: earlier}
+                  claimRef: {namespace: drill-jangada-0123abcd, name: data, uid: of-earlier}
+                """);
+        lab.awaitReady("stuck", "files");
+        trial.succeeds("backup", "create", "--volumes");
+
+        CliResult drill = run("backup", "drill", "--workloads=stuck");
+
+        assertThat(drill.code()).isEqualTo(1);
+        assertThat(drill.out()).contains("kubectl describe pv pvc-of-earlier").doesNotContain("stuck/files");
+        assertThat(lab.kubectl(
+                        "get", "pv", "pvc-of-earlier", "--output=jsonpath={.spec.persistentVolumeReclaimPolicy}"))
+                .isEqualTo("Delete");
+        lab.kubectl("delete", "pv", "pvc-of-earlier");
+    }
 }

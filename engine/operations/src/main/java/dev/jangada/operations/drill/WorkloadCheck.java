@@ -126,6 +126,7 @@ final class WorkloadCheck {
             results.add(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.NO_WORKLOADS));
             return;
         }
+        listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.PREPARING_WORKLOADS));
         try (LiveSource live = cluster.sources().openLive(new SourceName.Live(Optional.empty()));
                 var nodes = new TargetNodes(cluster, live, Optional.of(volumes.repository()))) {
             var drill = new WorkloadDrill(new WorkloadDrill.Context(
@@ -141,17 +142,16 @@ final class WorkloadCheck {
                     hasAllObjects,
                     cluster.stateFolder(),
                     listener::onCheckOutput));
+            List<String> left = drill.awaitEarlierVolumes();
+            if (!left.isEmpty()) {
+                throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
+            }
             takeTurns(drill, chosen, history);
             if (!drill.imagesWithoutPull().isEmpty()) {
                 results.add(CheckResult.notChecked(
                         Check.WORKLOADS,
                         DrillOperationMessage.IMAGES_ONLY_ON_NODE,
                         String.join(", ", drill.imagesWithoutPull())));
-            }
-            listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.REMOVING_WORKLOADS));
-            List<String> left = drill.awaitRemoval();
-            if (!left.isEmpty()) {
-                throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
             }
         }
         requireResults(chosen);

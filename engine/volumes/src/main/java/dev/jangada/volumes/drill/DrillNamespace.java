@@ -63,7 +63,7 @@ final class DrillNamespace implements AutoCloseable {
                 api, context.stateFolder(), context.storage().warnings());
     }
 
-    String name() {
+    private String name() {
         return VolumeApi.name(namespace);
     }
 

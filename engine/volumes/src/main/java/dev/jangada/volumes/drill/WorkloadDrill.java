@@ -1,6 +1,5 @@
 package dev.jangada.volumes.drill;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.concurrent.Background;
@@ -18,6 +17,7 @@ import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.VolumeStore;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -74,7 +73,6 @@ public final class WorkloadDrill {
     private final Context context;
     private final VolumeApi api;
     private final VolumeStore store;
-    private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
     private final Set<String> imagesWithoutPull = new ConcurrentSkipListSet<>();
 
     /** Removes what killed drills have left. */
@@ -154,7 +152,7 @@ public final class WorkloadDrill {
         if (postgres.isEmpty()) {
             requireOwnProgram(workload);
         }
-        try (DrillNamespace copy = open(workload, postgres, limit, statements)) {
+        try (DrillNamespace copy = new DrillNamespace(context, workload, postgres, limit, statements)) {
             long begun = System.nanoTime();
             copy.create(workload.bytes());
             workload.files().forEach(copy::fill);
@@ -199,7 +197,7 @@ public final class WorkloadDrill {
 
     private void loadDump(StoredWorkload workload, LoadableDump dump, Duration limit, Statements statements) {
         requireOwnProgram(workload);
-        try (DrillNamespace copy = open(workload, Optional.empty(), limit, statements)) {
+        try (DrillNamespace copy = new DrillNamespace(context, workload, Optional.empty(), limit, statements)) {
             long begun = System.nanoTime();
             copy.create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
             var took = new AtomicReference<>(Duration.ZERO);
@@ -211,38 +209,27 @@ public final class WorkloadDrill {
         }
     }
 
-    private DrillNamespace open(
-            StoredWorkload workload, Optional<String> postgres, Duration limit, Statements statements) {
-        var copy = new DrillNamespace(context, workload, postgres, limit, statements);
-        namespaces.add(copy.name());
-        return copy;
-    }
-
     /** The images that have started so far, but did not come from a registry. */
     public List<String> imagesWithoutPull() {
         return List.copyOf(imagesWithoutPull);
     }
 
     /**
-     * Waits until the volumes of all drills so far are deleted. Kubernetes needs no help to finish their namespaces.
+     * Waits until the provisioners have deleted the released volumes of earlier drills. A drill does not wait for its own, because
+     * Kubernetes needs no help with them, but it must not add more while that fails.
      *
-     * @return the PersistentVolumes that remain, also from earlier drills
+     * @return the PersistentVolumes that remain
      */
-    public List<String> awaitRemoval() {
-        Backoff.Pauses pauses = DrillPod.pauses(REMOVAL_TIMEOUT);
+    public List<String> awaitEarlierVolumes() {
+        Backoff.Pauses pauses =
+                TemporaryObjects.POLLING_BACKOFF.withLimit(REMOVAL_TIMEOUT).start();
         while (true) {
-            List<ObjectNode> volumes = Leftovers.releaseDrillVolumes(api);
-            if (pauses.isOver()
-                    || volumes.stream()
-                            .noneMatch(volume -> namespaces.contains(
-                                    volume.at("/spec/claimRef/namespace").asText()))) {
-                return volumes.stream()
-                        .filter(volume -> namespaces.contains(
-                                        volume.at("/spec/claimRef/namespace").asText())
-                                || !volume.at("/status/phase").asText().equals("Bound"))
-                        .map(VolumeApi::name)
-                        .sorted()
-                        .toList();
+            List<String> left = Leftovers.releaseDrillVolumes(api).stream()
+                    .filter(volume -> volume.at("/status/phase").asText().matches("Released|Failed"))
+                    .map(VolumeApi::name)
+                    .toList();
+            if (left.isEmpty() || pauses.isOver()) {
+                return left;
             }
             pauses.sleep();
         }
