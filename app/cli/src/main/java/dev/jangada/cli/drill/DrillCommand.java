@@ -8,6 +8,7 @@ import dev.jangada.cli.access.HostAccessOptions;
 import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
+import dev.jangada.cli.common.ListItemConverter;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.evidence.DrillJson;
@@ -77,7 +78,12 @@ public final class DrillCommand implements Callable<Integer> {
     @Nullable
     private String check;
 
-    @Option(names = "--workloads", paramLabel = "NAME", split = ",", descriptionKey = "drill.workloads")
+    @Option(
+            names = "--workloads",
+            paramLabel = "NAME",
+            split = ",",
+            converter = ListItemConverter.class,
+            descriptionKey = "drill.workloads")
     private List<String> workloads = new ArrayList<>();
 
     @Option(names = KEEP, paramLabel = "DURATION", descriptionKey = "drill.keep")

@@ -35,12 +35,11 @@ public record WorkloadChoice(List<Glob> names) {
 
     /** Reads {@code all}, {@code none}, or names. A name without a slash is a namespace. */
     public static WorkloadChoice parse(List<String> words) {
-        return switch (String.join(",", words).strip().toLowerCase(Locale.ROOT)) {
+        return switch (String.join(",", words).toLowerCase(Locale.ROOT)) {
             case "all" -> ALL;
             case "none" -> NONE;
             default ->
                 new WorkloadChoice(words.stream()
-                        .map(String::strip)
                         .map(word -> Glob.of(word.contains("/") ? word : word + "/*"))
                         .toList());
         };

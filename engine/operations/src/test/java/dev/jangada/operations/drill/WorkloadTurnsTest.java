@@ -119,7 +119,7 @@ class WorkloadTurnsTest {
 
     @Test
     void aNameMayLackItsKindOrBeANamespace() {
-        assertThat(WorkloadChoice.parse(List.of("a/db", " b")).inTurn(ALL, List.of()))
+        assertThat(WorkloadChoice.parse(List.of("a/db", "b")).inTurn(ALL, List.of()))
                 .containsExactly(ALL.get(0), ALL.get(2), ALL.get(3));
         assertThat(WorkloadChoice.parse(List.of("All"))).isEqualTo(WorkloadChoice.ALL);
         assertThat(WorkloadChoice.parse(List.of("a/db")).insistsOn("a/db-12.statefulset"))
