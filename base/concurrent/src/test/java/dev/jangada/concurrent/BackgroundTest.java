@@ -19,7 +19,7 @@ class BackgroundTest {
             Background<Boolean> task = Background.start(() -> {
                 started.countDown();
                 while (!Thread.interrupted()) {
-                    Thread.yield();
+                    Thread.onSpinWait();
                 }
                 Backoff.sleep(Duration.ofMillis(1));
                 return isClean.getAndSet(true);
