@@ -20,7 +20,7 @@ public record CloudNativePg(VolumeLab lab) {
 
     private static final String DEPLOYMENT = "deployment/cnpg-controller-manager";
     private static final String POSTGRES_IMAGE = "lab.test/postgres:15";
-    private static final Duration TIMEOUT = Duration.ofMinutes(8);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(8);
 
     /** Gives a cluster the network and the images, but no objects. */
     public void prepare() {
@@ -43,13 +43,13 @@ public record CloudNativePg(VolumeLab lab) {
                 .replace("failureThreshold: 6\n", "failureThreshold: 60\n");
         var _ = lab.tryKubectl(manifests, "apply", "--server-side", "--filename=-")
                 .orFail();
-        lab.kubectl("rollout", "status", DEPLOYMENT, "-n", NAMESPACE, "--timeout=" + TIMEOUT.toSeconds() + "s");
+        lab.kubectl("rollout", "status", DEPLOYMENT, "-n", NAMESPACE, "--timeout=" + READY_TIMEOUT.toSeconds() + "s");
     }
 
     /** Keeps the operator from acting while its webhooks still respond, or lets it act again. */
     public void holdBack(boolean isHeld) {
         // Only the leader reconciles, and every replica serves the webhooks. A leader that ends gives up its Lease.
-        String timeout = "--timeout=" + TIMEOUT.toSeconds() + "s";
+        String timeout = "--timeout=" + READY_TIMEOUT.toSeconds() + "s";
         lab.kubectl("scale", DEPLOYMENT, "-n", NAMESPACE, "--replicas=0");
         lab.kubectl("wait", "pods", "--all", "--for=delete", "-n", NAMESPACE, timeout);
         String lease =
@@ -80,7 +80,7 @@ public record CloudNativePg(VolumeLab lab) {
         lab.kubectl("create", "namespace", namespace);
         // The Service of the webhook gets its endpoint a moment after the Pod is ready.
         Wait.until(
-                TIMEOUT,
+                READY_TIMEOUT,
                 () -> lab.tryKubectl(manifest, "apply", "-n", namespace, "--filename=-")
                                 .exit()
                         == 0,
@@ -108,7 +108,7 @@ public record CloudNativePg(VolumeLab lab) {
                 .get("/apis/postgresql.cnpg.io/v1/namespaces/" + namespace + "/clusters/db")
                 .path("status");
         Wait.until(
-                TIMEOUT,
+                READY_TIMEOUT,
                 () -> status.get().path("phase").asText().equals("Cluster in healthy state")
                         && status.get().path("readyInstances").asInt() == 2,
                 () -> new LabException(

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RealOperatorsTest {
 
     private static final String BANK = "bank";
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(3);
 
     private VolumeLab lab;
     private CloudNativePg operator;
@@ -76,7 +76,7 @@ final class RealOperatorsTest {
         lab.exec(BANK, primary, "psql -qc 'CREATE TABLE afterwards ()'");
         String replica = primary.equals("db-1") ? "db-2" : "db-1";
         Wait.until(
-                TIMEOUT,
+                WAIT_TIMEOUT,
                 () -> lab.tryKubectl("", "exec", "-n", BANK, replica, "--", "psql", "-c", "TABLE afterwards")
                                 .exit()
                         == 0,
@@ -166,7 +166,7 @@ final class RealOperatorsTest {
         lab.exec("site", "files-0", "echo uploaded >/data/file");
         flux.suspend(true);
         Wait.until(
-                TIMEOUT,
+                WAIT_TIMEOUT,
                 () -> {
                     lab.kubectl(
                             "patch",
@@ -213,7 +213,7 @@ final class RealOperatorsTest {
 
     private void awaitColorOfGit() {
         Wait.until(
-                TIMEOUT,
+                WAIT_TIMEOUT,
                 () -> color().equals("from-git"),
                 () -> new LabException(lab.kubectl("get", "kustomizations", "--all-namespaces")));
     }

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WorkloadDrillTest {
 
     private static final String SHOP = "shop";
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
 
     private VolumeLab lab;
     private ImageRegistry registry;
@@ -131,7 +131,8 @@ final class WorkloadDrillTest {
                 .flatMap(String::lines)
                 .filter(line -> line.contains("drill-"))
                 .collect(Collectors.joining(" "));
-        Wait.until(TIMEOUT, () -> left.get().isEmpty(), () -> new LabException(left.get() + "\n" + lab.diagnosis()));
+        Wait.until(
+                WAIT_TIMEOUT, () -> left.get().isEmpty(), () -> new LabException(left.get() + "\n" + lab.diagnosis()));
     }
 
     private static String postgres(String storageClass) {
@@ -370,7 +371,7 @@ final class WorkloadDrillTest {
                         || of.apply("namespaces").contains("deletionTimestamp"));
         for (BooleanSupplier moment : moments) {
             try (ChildJvm drill = backups.start("backup", "drill")) {
-                drill.await(moment, TIMEOUT);
+                drill.await(moment, WAIT_TIMEOUT);
                 drill.kill();
             }
             // A backup that catches the namespace must neither restore it nor miss it later.

@@ -15,6 +15,7 @@ import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.restore.BoundVolume;
 import dev.jangada.volumes.restore.LostDirectory;
@@ -112,7 +113,7 @@ final class LostVolumes implements VolumeData {
 
     /** The static provisioner of SIG Storage only announces disks that the user has mounted. */
     static boolean isProvisioned(BoundVolume volume) {
-        String provisioner = VolumeApi.annotation(volume.volume().tree(), "pv.kubernetes.io/provisioned-by");
+        String provisioner = VolumeApi.annotation(volume.volume().tree(), TemporaryObjects.PROVISIONED_BY);
         return !provisioner.isEmpty() && !provisioner.startsWith("local-volume-provisioner");
     }
 
