@@ -58,13 +58,7 @@ public final class Background<T> implements AutoCloseable {
     /** Interrupts the task if it still runs, and waits for its end. */
     @Override
     public void close() {
-        // With the flag set, closing would interrupt the task a second time, in the middle of its clean-up.
-        boolean wasInterrupted = Thread.interrupted();
-        thread.shutdownNow();
-        thread.close();
-        if (wasInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.andWait(thread);
         if (result.state() == Future.State.SUCCESS) {
             release.accept(result.resultNow());
         }

@@ -129,37 +129,35 @@ public final class Workers implements AutoCloseable {
         Deque<Future<R>> results = new ArrayDeque<>();
         var turns = new Semaphore(parallel);
         var failure = new AtomicReference<@Nullable Throwable>();
-        // Closing it waits for the end of what is interrupted.
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            try {
-                boolean wanted = true;
-                while (wanted && (left.hasNext() || !results.isEmpty())) {
-                    while (left.hasNext() && results.size() < ahead) {
-                        T item = left.next();
-                        results.add(threads.submit(() -> {
-                            turns.acquire();
-                            try {
-                                return work.apply(item);
-                            } catch (RuntimeException | Error e) {
-                                if (failure.compareAndSet(null, e)) {
-                                    threads.shutdownNow();
-                                }
-                                throw e;
-                            } finally {
-                                turns.release();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            boolean wanted = true;
+            while (wanted && (left.hasNext() || !results.isEmpty())) {
+                while (left.hasNext() && results.size() < ahead) {
+                    T item = left.next();
+                    results.add(threads.submit(() -> {
+                        turns.acquire();
+                        try {
+                            return work.apply(item);
+                        } catch (RuntimeException | Error e) {
+                            if (failure.compareAndSet(null, e)) {
+                                Interrupts.once(threads);
                             }
-                        }));
-                    }
-                    wanted = consumer.test(results.remove().get());
+                            throw e;
+                        } finally {
+                            turns.release();
+                        }
+                    }));
                 }
-            } catch (ExecutionException | RejectedExecutionException e) {
-                throwIfAny(failure.get());
-                throw new IllegalStateException(e);
-            } catch (InterruptedException e) {
-                throw interrupted();
-            } finally {
-                threads.shutdownNow();
+                wanted = consumer.test(results.remove().get());
             }
+        } catch (ExecutionException | RejectedExecutionException e) {
+            throwIfAny(failure.get());
+            throw new IllegalStateException(e);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        } finally {
+            Interrupts.andWait(threads);
         }
     }
 
@@ -262,7 +260,11 @@ public final class Workers implements AutoCloseable {
     /** Waits until all tasks have finished, and throws the first failure unless another method has thrown it. */
     @Override
     public void close() {
-        threads.close();
+        if (Thread.currentThread().isInterrupted()) {
+            Interrupts.andWait(threads);
+        } else {
+            threads.close();
+        }
         if (!thrown) {
             if (Thread.currentThread().isInterrupted()) {
                 throw interrupted();
@@ -274,7 +276,7 @@ public final class Workers implements AutoCloseable {
     private CancellationException cancelled() {
         CancellationException cancelled = interrupted();
         stop(cancelled);
-        threads.shutdownNow();
+        Interrupts.once(threads);
         return cancelled;
     }
 

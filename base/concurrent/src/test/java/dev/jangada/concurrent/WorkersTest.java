@@ -3,6 +3,7 @@ package dev.jangada.concurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -215,6 +217,36 @@ class WorkersTest {
             latch.await();
         } catch (InterruptedException e) {
             throw new AssertionError("interrupted", e);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aTaskIsNotInterruptedAgainWhileItCleansUp() {
+        for (int round = 0; round < 100; round++) {
+            Thread caller = Thread.currentThread();
+            var cleaned = new AtomicInteger();
+            Consumer<Integer> task = _ -> {
+                caller.interrupt();
+                while (!Thread.interrupted()) {
+                    Thread.onSpinWait();
+                }
+                Backoff.sleep(Duration.ofMillis(1));
+                cleaned.incrementAndGet();
+            };
+            assertThatThrownBy(() -> Workers.forEach(List.of(1), 1, task)).isInstanceOf(CancellationException.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThatThrownBy(() -> Workers.inOrder(
+                            List.of(1),
+                            1,
+                            item -> {
+                                task.accept(item);
+                                return item;
+                            },
+                            _ -> {}))
+                    .isInstanceOf(CancellationException.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(cleaned).hasValue(2);
         }
     }
 }

@@ -2,8 +2,10 @@ package dev.jangada.backup;
 
 import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.Pin;
@@ -91,6 +93,13 @@ public final class BackupForgetter {
                                         List.of(new KeepReason.Pinned(pin)),
                                         (others, own) -> Stream.concat(own.stream(), others.stream())
                                                 .toList())));
+                        List<WorkloadRecord> workloads =
+                                drills(snapshots, name, now).keepingLastStart(certainly);
+                        named.forEach(backup -> workloads.stream()
+                                .filter(workload -> workload.lastStartedFrom(backup))
+                                .findFirst()
+                                .ifPresent(workload -> held.putIfAbsent(
+                                        backup.id().toString(), List.of(new KeepReason.LastStart(workload.name())))));
                     });
         }
         return retention.plan(
@@ -123,10 +132,10 @@ public final class BackupForgetter {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
         if (!evenTheLast) {
             requireNotPinned(snapshots, named.stream().map(Backup::id).collect(Collectors.toSet()), now);
-            named.stream()
-                    .map(Backup::cluster)
-                    .distinct()
-                    .forEach(name -> HeldBackups.requireNotHeld(new Backups(repository).holds(snapshots, name), named));
+            named.stream().map(Backup::cluster).distinct().forEach(name -> {
+                HeldBackups.requireNotHeld(new Backups(repository).holds(snapshots, name), named);
+                requireNoLastStart(drills(snapshots, name, now), named);
+            });
         }
         Set<String> bases = evenTheLast
                 ? Set.of()
@@ -145,6 +154,25 @@ public final class BackupForgetter {
 
     private static EvidenceIndex evidence(Map<Id, Snapshot> snapshots, Instant now) {
         return new EvidenceIndex(EvidenceStore.list(snapshots, Optional.empty()), TrustedTime.at(now));
+    }
+
+    private static DrillHistory drills(Map<Id, Snapshot> snapshots, String cluster, Instant now) {
+        return DrillHistory.of(
+                new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), TrustedTime.at(now)));
+    }
+
+    private static void requireNoLastStart(DrillHistory drills, Collection<Backup> removed) {
+        for (WorkloadRecord workload : drills.workloads()) {
+            for (Backup backup : removed) {
+                if (workload.hasFailed() && workload.lastStartedFrom(backup)) {
+                    throw new Problem(
+                            ExitCode.REFUSED,
+                            BackupMessage.LAST_START_STAYS,
+                            backup.id().brief(),
+                            workload.name());
+                }
+            }
+        }
     }
 
     private static void requireNotPinned(Map<Id, Snapshot> snapshots, Set<Id> removed, Instant now) {

@@ -184,6 +184,7 @@ final class StatusJson {
         drills.lastPassed().ifPresent(drill -> json.set("lastPassed", drill(drill)));
         drills.failed().ifPresent(failure -> json.set("failed", drill(failure.drill())));
         drills.workloads()
+                .all()
                 .forEach(workload -> json.withArrayProperty("workloads").add(workload.json()));
         return json;
     }

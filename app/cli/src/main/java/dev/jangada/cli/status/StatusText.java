@@ -88,7 +88,8 @@ public final class StatusText {
         found.wal().ifPresent(wal -> row(StatusCommandMessage.WAL, wal(wal, status.at())));
         protection(status, command);
         status.backups().ifPresent(backups -> holds(backups.holds()));
-        status.backups().ifPresent(backups -> workloads(backups.drills().workloads(), command));
+        status.backups()
+                .ifPresent(backups -> workloads(backups.drills().workloads().all(), command));
         status.etcd().ifPresent(etcd -> table(new EtcdText(terminal).table(etcd)));
         status.hosts().ifPresent(hosts -> table(new HostText(terminal).table(hosts, status.findings())));
     }

@@ -265,6 +265,8 @@ final class WorkloadDrillTest {
         assertThat(lab.exec("mail", "mail", "sort -u /tmp/log").lines())
                 .containsExactly("HELO " + address(SHOP, "wiki-0"));
         assertThat(listed).containsExactly(SHOP);
+        assertThat(receiver.requests())
+                .anyMatch(request -> request.body().contains("workloads starts: shop/agent.statefulset."));
         assertThat(run("status").out()).containsPattern("shop/db.statefulset +passed +20.* 5000");
         assertThat(run("backup", "evidence").out()).containsPattern("shop/wiki.statefulset +passed +20.* 1234");
         try (Stream<Path> files = Files.walk(backups.folder())) {
@@ -311,6 +313,8 @@ final class WorkloadDrillTest {
         lab.exec("faults", Postgres.POD, "yes | dd of=$PGDATA/" + file + " bs=512 seek=32 count=1 conv=notrunc");
         registry.delete("files");
         lab.kubectl("annotate", "pods", "--all", "-n", SHOP, "jangada.dev/drill=false");
+        lab.kubectl("annotate", "pod", Postgres.POD, "-n", SHOP, "jangada.dev/drill-");
+        lab.kubectl("annotate", "pvc", "data-" + Postgres.POD, "-n", SHOP, "jangada.dev/drill=false");
 
         assertThat(run("schedule", "run").code()).isEqualTo(3);
 
@@ -322,7 +326,8 @@ final class WorkloadDrillTest {
                 .containsEntry("faults/zeros.pod", "failed: database-damaged")
                 .containsEntry("faults/gone.pod", "failed: image-not-pulled")
                 .containsEntry("elsewhere/db.statefulset", "failed: other-database")
-                .containsEntry("shop/db.statefulset", "gone:");
+                .containsEntry("shop/db.statefulset", "gone:")
+                .containsEntry("shop/wiki.statefulset", "gone:");
         assertThat(receiver.requests().stream().map(FakeReceiver.Request::body))
                 .anyMatch(body -> Stream.of("drill-failed", "faults/db", "faults/empty", "faults/gone")
                         .allMatch(body::contains));
@@ -446,5 +451,40 @@ final class WorkloadDrillTest {
                         "get", "pv", "pvc-of-earlier", "--output=jsonpath={.spec.persistentVolumeReclaimPolicy}"))
                 .isEqualTo("Delete");
         lab.kubectl("delete", "pv", "pvc-of-earlier");
+    }
+
+    @Test
+    @Order(6)
+    void aWorkloadWithoutSpaceOrAdmissionIsNotChecked() {
+        lab.apply(
+                "tight",
+                podWithVolume(
+                        "files", VolumeLab.SHELL_IMAGE, "head -c 30000000 /dev/zero >/data/file; touch /tmp/written"));
+        lab.awaitReady("tight", "files");
+        lab.exec("tight", "files", "until [ -e /tmp/written ]; do sleep 1; done");
+        trial.succeeds("backup", "create", "--volumes");
+
+        lab.cluster().host("node1").shell("mount -t tmpfs -o size=32m small " + VolumeLab.LOCAL_PATH);
+        run("backup", "drill", "--workloads=tight");
+        assertThat(outcomes(lastDrill())).containsEntry("tight/files.pod", "not-checked: no-space");
+        nothingOfADrillRemains();
+        lab.cluster().host("node1").shell("umount -l " + VolumeLab.LOCAL_PATH);
+
+        lab.apply("tight", """
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicy
+    metadata: {name: no-pods}
+    spec:
+      matchConstraints:
+        resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+      validations: [{expression: "!request.namespace.startsWith('drill-')", message: no Pods here}]
+    ---
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicyBinding
+    metadata: {name: no-pods}
+    spec: {policyName: no-pods, validationActions: [Deny]}
+    """);
+        assertThat(run("backup", "drill", "--workloads=tight").out()).containsIgnoringWhitespaces("no Pods here");
+        assertThat(outcomes(lastDrill()).get("tight/files.pod")).startsWith("not-checked");
     }
 }

@@ -19,10 +19,11 @@ public record DrillHistory(List<EvidenceEntry> drills) {
         drills = List.copyOf(drills);
     }
 
-    /** The drills among the evidence of one cluster. */
+    /** The drills among the evidence of one cluster. One that passed while the clock was ahead would clear every later failure, and is left out. */
     public static DrillHistory of(EvidenceIndex evidence) {
         return new DrillHistory(evidence.entries().stream()
                 .filter(entry -> entry.kind() == Evidence.Kind.DRILL)
+                .filter(entry -> !(entry.good() && evidence.isMisdated(entry)))
                 .toList());
     }
 
@@ -135,7 +136,16 @@ public record DrillHistory(List<EvidenceEntry> drills) {
 
     /** The workloads that drills still take, with failures first, and then by name. */
     public List<WorkloadRecord> workloads() {
-        return WorkloadRecord.of(drills);
+        return WorkloadRecord.of(drills).stream()
+                .filter(record -> record.state() != DrilledWorkload.State.GONE)
+                .toList();
+    }
+
+    /** The workloads for which retention keeps the backup from which their data last started. One that seems to be gone counts too. */
+    public List<WorkloadRecord> keepingLastStart(Instant now) {
+        return WorkloadRecord.of(drills).stream()
+                .filter(record -> record.keepsLastStart(now))
+                .toList();
     }
 
     /** Newest first. */

@@ -33,7 +33,7 @@ public final class EvidenceIndex {
     public EvidenceIndex(Collection<EvidenceEntry> entries, TrustedTime time) {
         this.time = time;
         this.entries = entries.stream()
-                .sorted(Comparator.comparing((EvidenceEntry entry) -> !time.isMisdated(entry.id(), entry.begun()))
+                .sorted(Comparator.comparing((EvidenceEntry entry) -> !isMisdated(entry))
                         .thenComparing(EvidenceEntry::begun)
                         .thenComparing(EvidenceEntry::id))
                 .toList();
@@ -47,6 +47,10 @@ public final class EvidenceIndex {
         this.pins = this.entries.stream()
                 .filter(entry -> entry.kind() == Kind.PIN || entry.kind() == Kind.UNPIN)
                 .toList();
+    }
+
+    boolean isMisdated(EvidenceEntry entry) {
+        return time.isMisdated(entry.id(), entry.begun());
     }
 
     /** All evidence, oldest first. */

@@ -1,6 +1,7 @@
 package dev.jangada.backup.evidence;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
@@ -22,11 +23,14 @@ import java.util.stream.Stream;
  */
 public record WorkloadRecord(String name, DrilledWorkload.State state, Instant tried, Optional<Start> lastStart) {
 
-    /** A drill in which the data started. */
-    public record Start(Instant time, Duration restore, OptionalLong rows) {}
+    /** Longer than a month, so that a monthly drill finds a failure while the backup of the drill before it still exists. */
+    private static final Duration KEEP_LAST_START = Duration.ofDays(45);
+
+    /** A drill in which the data of a backup started. */
+    public record Start(Instant time, Evidence.Subject backup, Duration restore, OptionalLong rows) {}
 
     /**
-     * The workloads that drills still take, with failures first, and then by name.
+     * All workloads that drills have taken, with failures first, and then by name.
      *
      * @param drills oldest first
      */
@@ -39,23 +43,24 @@ public record WorkloadRecord(String name, DrilledWorkload.State state, Instant t
                 // An older backup says nothing about today's data.
                 if (backup.equals(
                         newestBackup.merge(result.name(), backup, BinaryOperator.maxBy(Instant::compareTo)))) {
-                    records.merge(result.name(), of(result, drill.begun()), WorkloadRecord::followedBy);
+                    records.merge(result.name(), of(result, drill), WorkloadRecord::followedBy);
                 }
             }
         }
         return records.values().stream()
-                .filter(record -> record.state != DrilledWorkload.State.GONE)
                 .sorted(Comparator.comparing((WorkloadRecord record) -> !record.hasFailed())
                         .thenComparing(WorkloadRecord::name))
                 .toList();
     }
 
-    private static WorkloadRecord of(DrilledWorkload result, Instant begun) {
+    private static WorkloadRecord of(DrilledWorkload result, EvidenceEntry drill) {
         return new WorkloadRecord(
                 result.name(),
                 result.state(),
-                begun,
-                result.restore().filter(_ -> result.hasStarted()).map(took -> new Start(begun, took, result.rows())));
+                drill.begun(),
+                result.restore()
+                        .filter(_ -> result.hasStarted())
+                        .map(took -> new Start(drill.begun(), drill.about(), took, result.rows())));
     }
 
     private WorkloadRecord followedBy(WorkloadRecord next) {
@@ -66,6 +71,16 @@ public record WorkloadRecord(String name, DrilledWorkload.State state, Instant t
 
     public boolean hasFailed() {
         return state == DrilledWorkload.State.FAILED;
+    }
+
+    /** Whether its data last started from a backup. */
+    public boolean lastStartedFrom(Backup backup) {
+        return lastStart.filter(start -> start.backup.isSameBackup(backup)).isPresent();
+    }
+
+    /** Whether retention keeps the backup of its last start. It does so before a failure too, which the next drill might find too late. */
+    boolean keepsLastStart(Instant now) {
+        return hasFailed() || now.isBefore(tried.plus(KEEP_LAST_START));
     }
 
     /** The titles of the columns of a table: workload, state, last start, duration of the restore, and rows. */

@@ -82,5 +82,6 @@ public enum BackupMessage implements Message {
     TAG_OR_ID,
     TAG_OF_CLUSTERS,
     TAG_REPEATED,
-    PINNED_STAYS
+    PINNED_STAYS,
+    LAST_START_STAYS
 }

@@ -62,6 +62,14 @@ public sealed interface KeepReason {
         }
     }
 
+    /** It is the last one from which a drill has started the data of a workload. */
+    record LastStart(String workload) implements KeepReason {
+        @Override
+        public String in(Locale locale) {
+            return RetentionMessage.KEPT_LAST_START.in(locale, workload);
+        }
+    }
+
     /** Kept although no rule of the policy asks for it. */
     enum Safety implements KeepReason {
         NO_RULE(RetentionMessage.KEPT_NO_RULE),

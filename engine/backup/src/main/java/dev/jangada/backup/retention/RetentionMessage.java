@@ -28,6 +28,7 @@ enum RetentionMessage implements Message {
     MONTHLY,
     YEARLY,
     KEPT_HELD,
+    KEPT_LAST_START,
     KEPT_LAST_WRITTEN,
     KEPT_DOUBTFUL_CLOCK,
     HELD_STAYS,

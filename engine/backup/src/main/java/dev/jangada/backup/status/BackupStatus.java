@@ -151,8 +151,7 @@ public record BackupStatus(
                 recorder,
                 recorderUnknown,
                 reader.volumes().of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
-                DrillStatus.of(
-                        new EvidenceStore(repository), DrillHistory.of(evidence), all, reader.drillMaxAge(), now),
+                DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, reader, now),
                 List.copyOf(open),
                 openDamage,
                 vanished,

@@ -1,6 +1,7 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
@@ -9,7 +10,10 @@ import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The findings about drills. */
 final class DrillFindings {
@@ -22,13 +26,14 @@ final class DrillFindings {
     static List<StatusFinding> of(DrillStatus drills, Instant now, NextCommand next) {
         var findings = new ArrayList<StatusFinding>();
         drills.failed()
-                .ifPresent(one -> findings.add(
-                        about(withWorkloads(one, drills.failedWorkloads()), FindingType.DRILL_FAILED, next)));
+                .ifPresent(one ->
+                        findings.add(about(withWorkloads(one, drills.workloads()), FindingType.DRILL_FAILED, next)));
         drills.olderFailed().ifPresent(one -> findings.add(about(one, FindingType.OLDER_DRILL_FAILED, next)));
         drills.notRun()
                 .filter(one ->
                         drills.maxAge().isPresent() || one.drill().begun().isAfter(now.minus(UNSCHEDULED_MAX_AGE)))
                 .ifPresent(one -> findings.add(about(one, FindingType.DRILL_NOT_RUN, next)));
+        unchecked(drills.workloads(), next).ifPresent(findings::add);
         String drill = next.line("jangada", "backup", "drill");
         if (drills.maxAge().isEmpty()) {
             return findings;
@@ -46,15 +51,35 @@ final class DrillFindings {
     }
 
     /** The reason is only the first finding, and a drill without these workloads would pass in vain. */
-    private static DrillStatus.Outcome withWorkloads(DrillStatus.Outcome failure, List<String> workloads) {
-        return workloads.isEmpty()
-                ? failure
-                : new DrillStatus.Outcome(
-                        failure.drill(),
-                        Remark.of(LocalizedMessage.of(
-                                StatusMessage.WORKLOADS_FAILED,
-                                failure.reason().localized(),
-                                String.join(",", workloads))));
+    private static DrillStatus.Outcome withWorkloads(DrillStatus.Outcome failure, WorkloadStatus workloads) {
+        if (workloads.failed().isEmpty()) {
+            return failure;
+        }
+        var reason = LocalizedMessage.of(
+                StatusMessage.WORKLOADS_FAILED, failure.reason().localized(), String.join(",", workloads.failed()));
+        for (Map.Entry<String, Backup> last : workloads.lastGood().entrySet()) {
+            reason = LocalizedMessage.of(
+                    StatusMessage.WORKLOAD_LAST_STARTED,
+                    reason,
+                    last.getKey(),
+                    last.getValue().sourceName(),
+                    PrintedTime.of(last.getValue().time()));
+        }
+        return new DrillStatus.Outcome(failure.drill(), Remark.of(reason));
+    }
+
+    private static Optional<StatusFinding> unchecked(WorkloadStatus workloads, NextCommand next) {
+        return workloads.unchecked().values().stream()
+                .max(Comparator.comparing(EvidenceEntry::begun))
+                .map(drill -> StatusFinding.of(
+                                FindingType.WORKLOADS_NOT_CHECKED,
+                                String.join(", ", workloads.unchecked().keySet()),
+                                report(drill, next))
+                        .with(new NextStep.OpenDrill(drill)));
+    }
+
+    private static String report(EvidenceEntry drill, NextCommand next) {
+        return next.line("jangada", "backup", "evidence", "--drill", drill.id().brief());
     }
 
     private static StatusFinding about(DrillStatus.Outcome outcome, FindingType type, NextCommand next) {
@@ -64,12 +89,7 @@ final class DrillFindings {
                         Id.parse(drill.about().id()).brief(),
                         PrintedTime.of(drill.about().time()),
                         outcome.reason().localized(),
-                        next.line(
-                                "jangada",
-                                "backup",
-                                "evidence",
-                                "--drill",
-                                drill.id().brief()))
+                        report(drill, next))
                 .with(new NextStep.OpenDrill(drill));
     }
 }

@@ -3,8 +3,6 @@ package dev.jangada.backup.status;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
-import dev.jangada.backup.evidence.WorkloadRecord;
-import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
@@ -23,7 +21,6 @@ import java.util.Optional;
  * @param failed the newest failure, unless that backup or a newer one has passed
  * @param olderFailed the newest failure of a backup that still exists, and is older than one that has passed
  * @param notRun the newest drill, if it could not run
- * @param workloads when the data of each workload last started
  */
 public record DrillStatus(
         Optional<Duration> maxAge,
@@ -33,7 +30,7 @@ public record DrillStatus(
         Optional<Outcome> failed,
         Optional<Outcome> olderFailed,
         Optional<Outcome> notRun,
-        List<WorkloadRecord> workloads) {
+        WorkloadStatus workloads) {
 
     static final DrillStatus NONE = new DrillStatus(
             Optional.empty(),
@@ -43,7 +40,7 @@ public record DrillStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            WorkloadStatus.NONE);
 
     /**
      * A drill that did not pass.
@@ -63,12 +60,16 @@ public record DrillStatus(
 
     /** @param backups the backups that exist */
     static DrillStatus of(
-            EvidenceStore store, DrillHistory history, List<Backup> backups, Optional<AgeLimit> maxAge, Instant now) {
+            EvidenceStore store,
+            DrillHistory history,
+            List<Backup> backups,
+            StatusRequest.BackupsReader reader,
+            Instant now) {
         Optional<Instant> first = history.drills().stream().findFirst().map(EvidenceEntry::begun);
         Instant since =
                 history.lastPassed().map(EvidenceEntry::begun).or(() -> first).orElse(now);
         return new DrillStatus(
-                maxAge.map(limit -> limit.of(since)),
+                reader.drillMaxAge().map(limit -> limit.of(since)),
                 first,
                 history.last(),
                 history.lastPassed(),
@@ -78,15 +79,7 @@ public record DrillStatus(
                         .findFirst()
                         .map(drill -> Outcome.read(store, drill)),
                 history.notRun().map(drill -> Outcome.read(store, drill)),
-                history.workloads());
-    }
-
-    /** The names of the workloads whose data has not started since it failed. */
-    public List<String> failedWorkloads() {
-        return workloads.stream()
-                .filter(WorkloadRecord::hasFailed)
-                .map(WorkloadRecord::name)
-                .toList();
+                WorkloadStatus.of(history, backups, reader.drillsWorkloads()));
     }
 
     /** Whether drills are scheduled, or one was ever tried. */

@@ -207,6 +207,7 @@ public enum FindingType {
     DRILL_TOO_OLD(degraded(BACKUPS).notifies(Topic.DRILLS, "attempts").of(Layer.DRILL)),
     DRILL_NOT_RUN(note(BACKUPS).notifies(Topic.DRILLS, "attempts").of(Layer.DRILL)),
     OLDER_DRILL_FAILED(note(BACKUPS).notifies(Topic.DRILLS, "older")),
+    WORKLOADS_NOT_CHECKED(note(BACKUPS).notifies(Topic.DRILLS, "workloads")),
     NO_DRILL(note(BACKUPS)),
 
     // Deleted objects, restores and recoveries

@@ -119,6 +119,11 @@ public record StatusRequest(
             return Optional.empty();
         }
 
+        /** Whether scheduled drills start the data of workloads. */
+        default boolean drillsWorkloads() {
+            return false;
+        }
+
         /** Lists the open holds, which include those of volumes. */
         default List<Hold> holds(Repository repository, Map<Id, Snapshot> snapshots) {
             return List.of();

@@ -2,11 +2,13 @@ package dev.jangada.backup.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrillRecord.Check;
 import dev.jangada.backup.evidence.DrillRecord.State;
 import dev.jangada.backup.evidence.DrillRecord.Verdict;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
@@ -15,8 +17,11 @@ import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.metrics.PrometheusText;
 import dev.jangada.backup.play.PlainRepository;
+import dev.jangada.backup.retention.RetentionPeriod;
+import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
 import java.nio.file.Path;
@@ -28,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +44,7 @@ class DrillStatusTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T12:00:00Z");
     private static final Remark REASON = new Remark("missing-file", "A file is missing.", "Falta um arquivo.");
+    private static final RetentionPolicy POLICY = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
 
     @SuppressWarnings("NullAway.Init")
     private Repository repository;
@@ -155,6 +162,67 @@ class DrillStatusTest {
         assertThat(month().lastRehearsed()).contains(passed);
     }
 
+    @Test
+    void retentionKeepsTheBackupFromWhichAWorkloadLastStarted() {
+        Backup good = backup(100);
+        drillWorkload(good, 100, DrilledWorkload.State.PASSED);
+        Backup newer = backup(93);
+        assertThat(keptOn(60)).containsExactly(newer.id(), good.id());
+        assertThat(keptOn(50)).as("drills no longer take it").containsExactly(newer.id());
+
+        drillWorkload(newer, 93, DrilledWorkload.State.FAILED);
+        assertThat(keptOn(0)).containsExactly(newer.id(), good.id());
+        assertThat(findings().getFirst().sentence().in(Locale.ENGLISH))
+                .contains("shop/db.pod last started from " + good.sourceName());
+
+        drillWorkload(newer, 50, DrilledWorkload.State.GONE);
+        assertThat(keptOn(10)).as("it may only seem to be gone").containsExactly(newer.id(), good.id());
+        assertThat(keptOn(0)).containsExactly(newer.id());
+
+        drillWorkload(newer, 40, DrilledWorkload.State.STARTED);
+        assertThat(keptOn(39)).containsExactly(newer.id());
+    }
+
+    @Test
+    void aWorkloadThatScheduledDrillsCannotCheckIsReported() {
+        Backup backup = backup(3);
+        drillWorkload(backup, 3, DrilledWorkload.State.NOT_CHECKED);
+        assertThat(codes()).isEmpty();
+
+        maxAge = Optional.of(Duration.ofDays(15));
+        assertThat(codes()).containsExactly("NOTE workloads-not-checked");
+        assertThat(findings().getFirst().type().alarm()).isPresent();
+        assertThat(findings().getFirst().sentence().in(Locale.ENGLISH)).contains("shop/db.pod");
+
+        drillWorkload(backup, 2, DrilledWorkload.State.GONE);
+        assertThat(codes()).isEmpty();
+    }
+
+    @Test
+    void aDrillWithAClockThatWasAheadHidesNoLaterFailure() {
+        drillWorkload(backup(-300), -300, DrilledWorkload.State.PASSED);
+        drillWorkload(backup(1), 1, DrilledWorkload.State.FAILED);
+
+        assertThat(codes()).containsExactly("DEGRADED drill-failed");
+        assertThat(status().drills().workloads().failed()).containsExactly("shop/db.pod");
+    }
+
+    private void drillWorkload(Backup backup, int daysAgo, DrilledWorkload.State state) {
+        drill(
+                backup,
+                state == DrilledWorkload.State.FAILED ? Verdict.FAILED : Verdict.PASSED,
+                daysAgo,
+                "workloads",
+                new DrilledWorkload("shop/db.pod", state, Optional.of(Duration.ZERO), OptionalLong.empty()));
+    }
+
+    private List<Id> keptOn(int daysAgo) {
+        return new BackupForgetter(repository)
+                .plan(POLICY, Optional.empty(), NOW.minus(Duration.ofDays(daysAgo))).kept().stream()
+                        .map(kept -> Id.parse(kept.backup().id()))
+                        .toList();
+    }
+
     private MonthReport month() {
         return MonthReport.of(
                 "production",
@@ -176,6 +244,11 @@ class DrillStatusTest {
             @Override
             public Optional<AgeLimit> drillMaxAge() {
                 return maxAge.map(AgeLimit::fixed);
+            }
+
+            @Override
+            public boolean drillsWorkloads() {
+                return maxAge.isPresent();
             }
         });
     }
@@ -200,8 +273,9 @@ class DrillStatusTest {
         return drill(backup, verdict, daysAgo, "files");
     }
 
-    private EvidenceEntry drill(Backup backup, Verdict verdict, int daysAgo, String check) {
-        DrillRecord report = report(backup, verdict, check);
+    private EvidenceEntry drill(
+            Backup backup, Verdict verdict, int daysAgo, String check, DrilledWorkload... workloads) {
+        DrillRecord report = report(backup, verdict, check, workloads);
         Instant begun = NOW.minus(Duration.ofDays(daysAgo));
         return new EvidenceStore(repository)
                 .add(
@@ -218,7 +292,7 @@ class DrillStatusTest {
                 .entry();
     }
 
-    private static DrillRecord report(Backup backup, Verdict verdict, String check) {
+    private static DrillRecord report(Backup backup, Verdict verdict, String check, DrilledWorkload... workloads) {
         return new DrillRecord(
                 backup.sourceName(),
                 backup.time(),
@@ -229,7 +303,7 @@ class DrillStatusTest {
                 List.of(new DrillRecord.Step(
                         new Remark("start-etcd", "Starting etcd", "Iniciando o etcd"), Duration.ofMillis(1500))),
                 Map.of("objects", 15_302L),
-                List.of());
+                List.of(workloads));
     }
 
     private Backup backup(int daysAgo) {

@@ -19,6 +19,7 @@ public enum NotifierMessage implements Message {
     VOLUMES_OFF,
     VOLUME_FAILURE_ACCEPTED,
     DRILLS_OFF,
+    WORKLOADS_OFF,
     RECORDER_OFF,
     OBJECT_LOCK_OFF,
     COPIES_OFF,

@@ -143,11 +143,20 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .toList();
         }
         List<String> workloads = status.backups()
-                .map(backups -> backups.drills().failedWorkloads())
+                .map(backups -> backups.drills().workloads().failed())
                 .orElse(List.of());
         if (first == FindingType.DRILL_FAILED && !workloads.isEmpty()) {
             // With the names in the code, a further workload that fails is notified too.
             return "workloads: " + workloads;
+        }
+        if (first == FindingType.WORKLOADS_NOT_CHECKED) {
+            return "workloads: "
+                    + status.backups()
+                            .orElseThrow()
+                            .drills()
+                            .workloads()
+                            .unchecked()
+                            .keySet();
         }
         if (isAbout(first, Topic.HOLDS)) {
             return "holds: "

@@ -29,7 +29,12 @@ record Withdrawals(Cluster cluster, ClusterStatus status) {
         }
         return switch (topic) {
             case VOLUMES -> volumes(subject);
-            case DRILLS -> when(cluster.settings().drill().interval().isEmpty(), NotifierMessage.DRILLS_OFF);
+            case DRILLS ->
+                when(cluster.settings().drill().interval().isEmpty(), NotifierMessage.DRILLS_OFF)
+                        .or(() -> when(
+                                is(subject, FindingType.WORKLOADS_NOT_CHECKED)
+                                        && !cluster.settings().drill().workloads(),
+                                NotifierMessage.WORKLOADS_OFF));
             case RECORDER -> when(isOff(Layer.CONTINUOUS_BACKUP), NotifierMessage.RECORDER_OFF);
             case DAMAGE ->
                 when(

@@ -173,6 +173,11 @@ final class ExpectedProtection {
                 Settings settings = cluster.settings();
                 return settings.drill().interval().map(every -> maxAge().after(every.multipliedBy(2)));
             }
+
+            @Override
+            public boolean drillsWorkloads() {
+                return drillMaxAge().isPresent() && cluster.settings().drill().workloads();
+            }
         };
     }
 }

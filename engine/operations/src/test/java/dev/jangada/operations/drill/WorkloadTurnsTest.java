@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.evidence.DrillHistory;
-import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.DrilledWorkload.State;
 import dev.jangada.backup.evidence.Evidence;
@@ -43,30 +42,8 @@ class WorkloadTurnsTest {
                         Optional.of(Duration.ofSeconds(day)),
                         OptionalLong.of(7)))
                 .toList();
-        var record = new DrillRecord(
-                "",
-                backup.time(),
-                Duration.ZERO,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Map.of(),
-                workloads);
-        Evidence.Verdict verdict = results.containsValue(State.FAILED) ? Evidence.Verdict.FAILED : Evidence.Verdict.OK;
         var store = new EvidenceStore(stored.repository());
-        EvidenceEntry entry = store.add(
-                        Evidence.of(
-                                Evidence.Kind.DRILL,
-                                backup,
-                                day(day),
-                                Duration.ZERO,
-                                verdict,
-                                "test",
-                                Map.of(),
-                                List.of()),
-                        record)
-                .entry();
+        EvidenceEntry entry = StoredDrills.add(stored.repository(), backup, day(day), workloads);
         assertThat(store.readDrill(entry).workloads()).containsExactlyInAnyOrderElementsOf(workloads);
         return new DrillHistory(store.list(Optional.empty()));
     }
@@ -94,7 +71,8 @@ class WorkloadTurnsTest {
                             ALL.getFirst(),
                             State.FAILED,
                             day(5),
-                            Optional.of(new WorkloadRecord.Start(day(1), Duration.ofSeconds(1), OptionalLong.of(7)))));
+                            Optional.of(new WorkloadRecord.Start(
+                                    day(1), Evidence.Subject.of(old), Duration.ofSeconds(1), OptionalLong.of(7)))));
 
             assertThat(drill(stored, newer, 6, Map.of(0, State.STARTED)).failed())
                     .isEmpty();

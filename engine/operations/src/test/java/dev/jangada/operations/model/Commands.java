@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.create.CreateProgress;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.drill.StoredDrills;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.forget.PinBackup;
 import dev.jangada.operations.maintenance.CheckRepository;
@@ -28,8 +30,11 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.versions.Renewal;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -68,6 +73,16 @@ final class Commands {
             Backup backup = new Backups(repository).find(id.toString(), Optional.empty());
             var change = new PinBackup(cluster, repository);
             return isPinned ? change.pin(backup, Optional.empty()).isExplicit() : change.unpin(backup);
+        });
+    }
+
+    static boolean storeDrill(Cluster cluster, Id id, DrilledWorkload.State state) {
+        return inRepository(cluster, repository -> {
+            Backup backup = new Backups(repository).find(id.toString(), Optional.empty());
+            var workload =
+                    new DrilledWorkload("shop/db.statefulset", state, Optional.of(Duration.ZERO), OptionalLong.empty());
+            var _ = StoredDrills.add(repository, backup, cluster.clock().instant(), List.of(workload));
+            return true;
         });
     }
 

@@ -92,7 +92,7 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
         life.hasKills = false;
         FakeDisk disk = copy.ledger.disk;
         disk.files().keySet().forEach(disk::remove);
-        life.isCopyFailing = true;
+        life.hasOtherAlarm = true;
         life.nights(2);
         assertThat(disk.files())
                 .as("guarantee 4: a copy that has vanished is not created again")
@@ -104,7 +104,7 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
                 .as("guarantee 4: notifications")
                 .containsOnlyKeys("copy");
         copy.replace();
-        life.isCopyFailing = false;
+        life.hasOtherAlarm = false;
     }
 
     /** All volume data and all packs of backups, changes and records are lost or damaged, and the file of a backup too. */

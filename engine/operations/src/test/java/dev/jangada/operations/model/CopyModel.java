@@ -110,7 +110,7 @@ final class CopyModel {
                     Ledger.window(windows, point).ifPresent(_ -> ledger.moments.put(point, promise)));
             life.model.lastGood.check(ledger, restorer, life.truth(), life.choices.hosts, false);
         }
-        if (life.faults.isEmpty() && !life.isCopyFailing) {
+        if (life.faults.isEmpty() && !life.hasOtherAlarm) {
             CopyRow row = life.alarms.status().protection().copies().getFirst();
             assertThat(row.lag().backups())
                     .as("guarantee 4: the lag of the backups is true")

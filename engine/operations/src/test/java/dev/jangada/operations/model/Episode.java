@@ -2,6 +2,7 @@ package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.State;
@@ -10,6 +11,7 @@ import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.model.Model.Effect;
 import dev.jangada.repository.format.Id;
@@ -48,6 +50,7 @@ record Episode(String name, Consumer<Simulation> story) {
         all.add(new Episode("COPY_IS_FIRST", Episode::copyIsFirst));
         all.add(new Episode("PINS", Episode::pins));
         all.add(new Episode("DELETED_NAMESPACE", Episode::deletedNamespace));
+        all.add(new Episode("FAILED_WORKLOAD", Episode::failedWorkload));
         all.add(new Episode("MIGRATION", Episode::migration));
         all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
         return all;
@@ -256,6 +259,39 @@ record Episode(String name, Consumer<Simulation> story) {
         life.choices.periodDays = period;
     }
 
+    /** The last backup from which a workload started outlasts the rules, before its failure is found and for as long as that lasts. */
+    private static void failedWorkload(Simulation life) {
+        life.hasKills = false;
+        life.night();
+        Id good = drill(life, DrilledWorkload.State.PASSED);
+        life.longNights(2);
+        var _ = drill(life, DrilledWorkload.State.FAILED);
+        life.hasOtherAlarm = true;
+        life.longNights(8);
+        assertThat(life.machine.monitor.problems())
+                .as("guarantee 4: a failed workload is notified")
+                .containsKey("drill-failed");
+        assertThat(life.model.first.backups)
+                .as("guarantee 2: the last backup from which a failed workload started stays")
+                .containsKey(good);
+        assertThat(life.step(
+                        "backup forget ID",
+                        Effect.ADDS,
+                        cluster -> Commands.forget(cluster, ForgetBackups.Request.byIds(List.of(good.toString())))))
+                .as("guarantee 2: it is not removed without --force")
+                .isFalse();
+        var _ = drill(life, DrilledWorkload.State.PASSED);
+        life.hasOtherAlarm = false;
+    }
+
+    /** Stands in for a drill of the newest backup, of which only the result is stored. */
+    private static Id drill(Simulation life, DrilledWorkload.State state) {
+        Id newest = life.model.first.backups.lastEntry().getKey();
+        life.time.pass(Duration.ofMinutes(1));
+        life.expectSuccess("backup drill", Effect.ADDS, cluster -> Commands.storeDrill(cluster, newest, state));
+        return newest;
+    }
+
     /** What the user switches off raises no alarm, and its last copy stays. */
     private static void switchedOff(Simulation life) {
         boolean withoutEtcd = life.oneIn(2);
@@ -317,13 +353,13 @@ record Episode(String name, Consumer<Simulation> story) {
                 .collect(Collectors.joining(", "));
         int keepLast = life.choices.keepLast;
         life.choices.keepLast = 5;
-        life.isCopyFailing = true;
+        life.hasOtherAlarm = true;
         life.hasKills = false;
         life.nights(2);
         assertThat(life.alarms.status().protection().layers(State.FAILING))
                 .as("guarantee 3: the first repository is no copy of itself")
                 .containsExactly(Layer.SECOND_COPY);
-        life.isCopyFailing = false;
+        life.hasOtherAlarm = false;
         life.choices.keepLast = keepLast;
         life.choices.copies = others;
     }

@@ -64,8 +64,8 @@ final class Simulation implements AutoCloseable {
     /** Whether processes are killed now and then. Repairs are not, because the user would repeat them. */
     boolean hasKills;
 
-    /** Whether a copy in the settings has a fault, which fails no other step. */
-    boolean isCopyFailing;
+    /** Whether a copy in the settings or a drill has failed, which fails no other step. */
+    boolean hasOtherAlarm;
 
     /** What the disk held before a fault that goes back to it. */
     FakeDisk earlierDisk;
@@ -194,7 +194,7 @@ final class Simulation implements AutoCloseable {
         }
         faults.stream().filter(fault -> fault.mustBeHeard(this)).forEach(heard::add);
         heard.removeIf(fault -> !fault.mustBeHeard(this));
-        alarms.checkAfterRun(run.get(), List.copyOf(heard), faults.isEmpty() && !isCopyFailing);
+        alarms.checkAfterRun(run.get(), List.copyOf(heard), faults.isEmpty() && !hasOtherAlarm);
         if (model.damage == Model.Damage.UNNOTICED && machine.monitor.problems().containsKey("damage")) {
             model.damage = Model.Damage.REPORTED;
         }

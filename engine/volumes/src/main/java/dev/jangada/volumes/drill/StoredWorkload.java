@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
  */
 public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup> files, Optional<VolumeBackup> dump) {
 
-    /** With a value such as {@code false}, keeps drills from starting a Pod. */
+    /** On a Pod or one of its PVCs, a value such as {@code false} keeps drills from starting the Pod. */
     private static final String SWITCH_ANNOTATION = "jangada.dev/drill";
 
     /**
@@ -52,10 +53,22 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
     public static List<StoredWorkload> find(ObjectSource objects, Collection<VolumeBackup> data) {
         Map<VolumeName, VolumeBackup> byName =
                 data.stream().collect(Collectors.toMap(VolumeBackup::name, each -> each));
+        Set<VolumeName> exempt = ConcurrentHashMap.newKeySet();
+        objects.kinds().find(VolumeApi.PVC.groupKind()).ifPresent(kind -> {
+            var _ = objects.read(kind, Selection.ALL, claim -> {
+                if (!isWanted(claim.tree())) {
+                    exempt.add(new VolumeName(VolumeApi.namespace(claim.tree()), VolumeApi.name(claim.tree())));
+                }
+            });
+        });
         var pods = new ConcurrentLinkedQueue<StoredWorkload>();
         objects.kinds().find(PodTemplates.POD).ifPresent(kind -> {
             var _ = objects.read(
-                    kind, Selection.ALL, pod -> of(pod.tree(), byName).ifPresent(pods::add));
+                    kind,
+                    Selection.ALL,
+                    pod -> of(pod.tree(), byName)
+                            .filter(each -> !each.mountsAny(exempt))
+                            .ifPresent(pods::add));
         });
         return pods.stream()
                 .sorted(Comparator.comparing(each -> VolumeApi.name(each.pod)))
@@ -83,10 +96,9 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
 
     private static Optional<StoredWorkload> of(JsonNode pod, Map<VolumeName, VolumeBackup> data) {
         String controller = WorkloadName.ofController(pod);
-        boolean isWanted = OnOff.parse(UserText.trimmed(VolumeApi.annotation(pod, SWITCH_ANNOTATION)))
-                .orElse(true);
+
         // A Job would do its work again, and then end.
-        if (!isWanted || !Pods.isUser(pod) || controller.endsWith(".job")) {
+        if (!isWanted(pod) || !Pods.isUser(pod) || controller.endsWith(".job")) {
             return Optional.empty();
         }
         String namespace = VolumeApi.namespace(pod);
@@ -104,6 +116,16 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
         return files.isEmpty() && dump.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredWorkload(namespace + "/" + controller, pod, files, dump));
+    }
+
+    private static boolean isWanted(JsonNode object) {
+        return OnOff.parse(UserText.trimmed(VolumeApi.annotation(object, SWITCH_ANNOTATION)))
+                .orElse(true);
+    }
+
+    private boolean mountsAny(Set<VolumeName> claims) {
+        return Pods.claims(pod).values().stream()
+                .anyMatch(claim -> claims.contains(new VolumeName(namespace(), claim)));
     }
 
     String namespace() {

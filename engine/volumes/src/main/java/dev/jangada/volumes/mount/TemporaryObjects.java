@@ -12,7 +12,6 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
-import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -99,7 +98,7 @@ public final class TemporaryObjects implements AutoCloseable {
                     return false;
                 }
                 if (kind.equals(VolumeApi.PVC)) {
-                    if (attempt == 0 && DrillNamespaces.includes(namespace) && awaitProvisioner(api, found.get())) {
+                    if (attempt == 0 && awaitProvisioner(api, found.get())) {
                         continue;
                     }
                     volumesOf(api, found.get()).forEach(volume -> setReclaimPolicy(api, volume, found.get()));
