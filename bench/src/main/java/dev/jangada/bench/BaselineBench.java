@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -38,11 +39,18 @@ final class BaselineBench {
 
     /** The launcher of the other build. */
     static Path launcher() {
-        String baseline = System.getenv("JANGADA_BASELINE");
-        if (baseline == null) {
-            throw new IllegalArgumentException("set JANGADA_BASELINE to the launcher of another build");
-        }
-        return Path.of(baseline);
+        return findLauncher()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("set JANGADA_BASELINE to the launcher of another build"));
+    }
+
+    static Optional<Path> findLauncher() {
+        return Optional.ofNullable(System.getenv("JANGADA_BASELINE")).map(Path::of);
+    }
+
+    /** This build, and the other one if there is one. */
+    static List<Path> builds(Path jangada) {
+        return Stream.concat(Stream.of(jangada), findLauncher().stream()).toList();
     }
 
     private void run(int objects) throws IOException {

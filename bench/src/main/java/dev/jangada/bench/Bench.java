@@ -12,6 +12,7 @@ public final class Bench {
 
     /** In the order of the page. */
     private static final List<String> ALL = List.of(
+            "everyday",
             "capture",
             "guide",
             "restore",
@@ -88,6 +89,7 @@ public final class Bench {
             case "drill-hosts" -> DrillImpactBench.run(or(sizes, 3).getFirst(), jangada, scratch);
             case "etcd" -> EtcdBench.run(or(sizes, 70, 1_000), jangada, scratch);
             case "etcd-fill" -> EtcdBench.fill(sizes, jangada, scratch);
+            case "everyday" -> EverydayBench.run(or(sizes, 15_000).getFirst(), jangada, scratch);
             case "extract" -> ExtractBench.run(or(sizes, 70, 1_000), jangada, scratch);
             case "extract-fill" -> ExtractBench.fill(sizes, jangada, scratch);
             case "fleet" -> FleetBench.run(or(sizes, 1_000), jangada);

@@ -43,12 +43,16 @@ final class BucketUser {
     }
 
     Run run(String... words) {
+        return runWith(jangada, words);
+    }
+
+    Run runWith(Path launcher, String... words) {
         var command = new ArrayList<>(List.of(
                 "env",
                 "-i",
                 "HOME=" + folder,
                 "JANGADA_JAVA_OPTS=-Xlog:gc:file=" + folder.resolve("gc.log"),
-                jangada.toString()));
+                launcher.toString()));
         command.addAll(List.of(words));
         command.add("--config=" + folder.resolve("jangada.yaml"));
         return Run.of(command, Map.of());

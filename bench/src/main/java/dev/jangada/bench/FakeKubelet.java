@@ -32,6 +32,9 @@ final class FakeKubelet implements AutoCloseable {
             "--kubelet-preferred-address-types=InternalIP");
 
     private static final Pattern TOKEN = Pattern.compile("command=([0-9a-f-]{36})[& ]");
+    private static final Pattern PATHS = Pattern.compile(" node\\.sh paths '[^']*' (.+)$");
+
+    /** How 1.0.0 asks for a path. */
     private static final Pattern DIRECTORY = Pattern.compile(" node\\.sh directory (\\S+)$");
 
     private final ServerSocket server;
@@ -91,13 +94,20 @@ final class FakeKubelet implements AutoCloseable {
                     exec.write(WorkerProtocol.line(worker.answer(request)));
                 }
             }
-            Matcher directory = DIRECTORY.matcher(command);
-            exec.write(((directory.find() ? directory.group(1) + "\n" : "") + "end-" + token.group(1) + "-000\0")
-                    .getBytes(StandardCharsets.UTF_8));
+            exec.write((output(command) + "end-" + token.group(1) + "-000\0").getBytes(StandardCharsets.UTF_8));
             exec.input().transferTo(OutputStream.nullOutputStream());
         } catch (IOException closed) {
             // That is how the coordinator ends every command.
         }
+    }
+
+    private static String output(String command) {
+        Matcher paths = PATHS.matcher(command);
+        if (paths.find()) {
+            return paths.group(1).replace(" ", "\0\0\0") + "\0\0\0";
+        }
+        Matcher directory = DIRECTORY.matcher(command);
+        return directory.find() ? directory.group(1) + "\n" : "";
     }
 
     /** Reads a line with a length, and so many bytes, as {@code command.sh} does. */

@@ -42,9 +42,7 @@ final class RecoveryBench {
 
     /** Measures it with so many megabytes in etcd, beside Kubernetes' own objects. */
     static void run(List<Integer> sizes, Path jangada, Path scratch) {
-        List<Path> builds = System.getenv("JANGADA_BASELINE") == null
-                ? List.of(jangada)
-                : List.of(jangada, BaselineBench.launcher());
+        List<Path> builds = BaselineBench.builds(jangada);
         for (int size : sizes) {
             try (HostCluster cluster =
                     HostCluster.start(options -> options.masters(3).kubernetes().disk(1_000 + 10 * size))) {

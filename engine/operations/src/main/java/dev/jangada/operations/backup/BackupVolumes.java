@@ -28,7 +28,6 @@ import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumeOptions;
-import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlanner;
 import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.store.Origin;
@@ -99,8 +98,7 @@ public final class BackupVolumes {
 
     private VolumeSurvey survey(VolumeApi api, NodeHosts nodes, boolean withSizes) {
         VolumeOptions options = options(api);
-        VolumePlan plan = VolumePlanner.checkOnNodes(VolumePlanner.plan(api, nodes, options), nodes, options.system());
-        return VolumeSurvey.of(plan, nodes, options.system(), withSizes);
+        return VolumeSurvey.of(VolumePlanner.plan(api, nodes, options), nodes, options.system(), withSizes);
     }
 
     /**

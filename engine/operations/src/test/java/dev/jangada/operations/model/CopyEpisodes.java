@@ -27,6 +27,14 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
                 new Episode("COPY_KEEPS_LESS", _ -> keepsLess()),
                 new Episode("COPY_KEEPS_MORE", _ -> keepsMore()),
                 new Episode("COPY_VANISHES", _ -> vanishes()),
+                new Episode(
+                        "FAILED_WORKLOAD_IN_COPY",
+                        _ -> Episode.failedWorkload(
+                                life,
+                                good -> assertThat(copy.ledger.backups)
+                                        .as(
+                                                "guarantee 3: a copy keeps the last backup from which a failed workload started")
+                                        .containsKey(good))),
                 new Episode("HEALED_FROM_COPY", _ -> healed()),
                 new Episode("SET_BACK_IN_A_POD", _ -> setBackInAPod()),
                 new Episode("APPEND_ONLY_COPY", _ -> appendOnly()),

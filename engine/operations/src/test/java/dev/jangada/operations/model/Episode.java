@@ -50,7 +50,7 @@ record Episode(String name, Consumer<Simulation> story) {
         all.add(new Episode("COPY_IS_FIRST", Episode::copyIsFirst));
         all.add(new Episode("PINS", Episode::pins));
         all.add(new Episode("DELETED_NAMESPACE", Episode::deletedNamespace));
-        all.add(new Episode("FAILED_WORKLOAD", Episode::failedWorkload));
+        all.add(new Episode("FAILED_WORKLOAD", life -> failedWorkload(life, _ -> {})));
         all.add(new Episode("MIGRATION", Episode::migration));
         all.add(new Episode("REPLACED_REPOSITORY", Episode::replacedRepository));
         return all;
@@ -259,8 +259,12 @@ record Episode(String name, Consumer<Simulation> story) {
         life.choices.periodDays = period;
     }
 
-    /** The last backup from which a workload started outlasts the rules, before its failure is found and for as long as that lasts. */
-    private static void failedWorkload(Simulation life) {
+    /**
+     * The last backup from which a workload started outlasts the rules, before its failure is found and for as long as that lasts.
+     *
+     * @param whileFailed makes further checks with that backup
+     */
+    static void failedWorkload(Simulation life, Consumer<Id> whileFailed) {
         life.hasKills = false;
         life.night();
         Id good = drill(life, DrilledWorkload.State.PASSED);
@@ -280,6 +284,7 @@ record Episode(String name, Consumer<Simulation> story) {
                         cluster -> Commands.forget(cluster, ForgetBackups.Request.byIds(List.of(good.toString())))))
                 .as("guarantee 2: it is not removed without --force")
                 .isFalse();
+        whileFailed.accept(good);
         var _ = drill(life, DrilledWorkload.State.PASSED);
         life.hasOtherAlarm = false;
     }

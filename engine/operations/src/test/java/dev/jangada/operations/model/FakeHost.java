@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A host of a {@link FakeCluster}. It prints what Jangada's scripts would print, without starting a process. */
@@ -46,7 +47,13 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
                     case "journal.sh", "lock.sh", "rancher.sh" -> "";
                     case "list-many.sh" -> listKeys();
                     case "read-many.sh" -> readKeys(arguments, errors);
-                    case "node.sh" -> arguments.getFirst().equals("directory") ? arguments.get(1) : "";
+                    case "node.sh" ->
+                        arguments.getFirst().equals("paths")
+                                ? arguments.stream()
+                                        .skip(2)
+                                        .map(path -> path + "\0\0\0")
+                                        .collect(Collectors.joining())
+                                : "";
                     case "tree.sh" -> tree(arguments, command);
                     default -> throw new IllegalArgumentException("FakeHost does not know " + words.get(script));
                 };

@@ -41,7 +41,11 @@ class ModelTest extends SimulatedLives {
                 newSeed(),
                 List.of(
                         List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "SET_BACK_IN_A_POD", "APPEND_ONLY_COPY"),
-                        List.of("COPY_KEEPS_MORE", "HEALED_FROM_COPY", "HOLD_IN_NEW_REPOSITORY")));
+                        List.of(
+                                "COPY_KEEPS_MORE",
+                                "HEALED_FROM_COPY",
+                                "HOLD_IN_NEW_REPOSITORY",
+                                "FAILED_WORKLOAD_IN_COPY")));
     }
 
     private void liveWithCopy(long seed, List<List<String>> lives) {

@@ -54,8 +54,9 @@ record ClaimMounts(RunContext run, JsonNode claim, JsonNode volume) {
         VolumePlanner.requireUnusedIfBlock(source, users);
         if (source.nodePath().isPresent()) {
             NodeHost host = run.hosts().connect(VolumePath.nodeOf(run.hosts(), volume, claim, users));
-            if (!VolumePath.needsPod(host, volume)) {
-                return new Mount(VolumePath.onNode(host, volume, run.system()), () -> {}, () -> {});
+            Optional<VolumePath> path = VolumePath.onNode(host, volume, run.system());
+            if (path.isPresent()) {
+                return new Mount(path.get(), () -> {}, () -> {});
             }
         }
         Backoff.Pauses pauses =

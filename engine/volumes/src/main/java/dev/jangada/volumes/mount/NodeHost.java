@@ -1,12 +1,11 @@
 package dev.jangada.volumes.mount;
 
 import dev.jangada.filetree.DatabaseFile;
-import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.hosts.Command;
-import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.volumes.mover.Mover;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,16 +51,6 @@ public record NodeHost(
     }
 
     /**
-     * Resolves the symbolic links in the path of a directory or a block device.
-     *
-     * @return empty if the path does not exist, or is of another type
-     */
-    Optional<String> resolve(String path, boolean isBlock) {
-        return Optional.of(root.output(script(isBlock ? "device" : "directory", path)))
-                .filter(real -> real.startsWith("/"));
-    }
-
-    /**
      * Finds where the kubelet has mounted a PV for a Pod. Reads only the mount table, so an unresponsive NFS server cannot block it.
      *
      * @return empty if it is not mounted
@@ -92,14 +81,6 @@ public record NodeHost(
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }
 
-    /** Finds the first of some directories that is the same as a path, by device and inode. */
-    Optional<String> sameDirectory(String path, List<String> others) {
-        return root.output(script(
-                        Stream.concat(Stream.of("same", path), others.stream()).toArray(String[]::new)))
-                .lines()
-                .findFirst();
-    }
-
     /** Whether the node has mounted a block device, or a partition or logical volume on it. */
     boolean isMounted(String device) {
         return !root.output("lsblk", "--noheadings", "--output=MOUNTPOINT", "--", device)
@@ -112,23 +93,19 @@ public record NodeHost(
                 .filter(real -> real.startsWith("/"));
     }
 
-    /** The disk space that a directory uses; empty if adding it up takes more than a few seconds. */
-    public Optional<Long> usedBytes(String directory) {
-        return Optional.of(root.output(script("size", directory)).strip())
-                .filter(kibibytes -> kibibytes.matches("\\d{1,15}"))
-                .map(kibibytes -> Long.parseLong(kibibytes) << 10);
-    }
-
     /** A file by which a database is recognized, if one is found near the top of a directory. */
     public Optional<DatabaseFile> databaseFile(String directory) {
-        return root.output(script("databases", directory, DatabaseKind.ALL_NAMES, DatabaseKind.SQLITE_HEADER))
-                .lines()
-                .filter(line -> line.matches("[dfs] .+"))
-                .flatMap(line -> (line.startsWith("s")
-                                ? Optional.of(DatabaseKind.SQLITE)
-                                : DatabaseKind.ofName(line.substring(2).replaceFirst(".*/", ""), line.startsWith("d")))
-                        .map(kind -> new DatabaseFile(kind, CommandResult.printable(line.substring(2)))).stream())
+        return DirectoryContent.of(this, List.of(new DirectoryContent.Question(directory, false, true)), Duration.ZERO)
+                .stream()
+                .flatMap(content -> content.database().stream())
                 .findFirst();
+    }
+
+    /** Runs the script, and returns the fields that it prints, each with a zero byte at its end. */
+    List<String> fields(Stream<String> arguments) {
+        List<String> parts =
+                List.of(root.output(script(arguments.toArray(String[]::new))).split("\0", -1));
+        return parts.subList(0, parts.size() - 1);
     }
 
     static Command script(String... arguments) {

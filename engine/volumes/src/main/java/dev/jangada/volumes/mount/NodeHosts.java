@@ -23,10 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +42,6 @@ public final class NodeHosts implements AutoCloseable {
 
     /** For how many volumes data passes through this process at the same time. */
     public static final int MAX_PARALLEL_STREAMS = 4;
-
-    /** How many volumes of one node are looked at together. */
-    private static final int MAX_PARALLEL_VISITS = 4;
 
     private final Map<String, Node> nodes = new TreeMap<>();
     private final List<Host> hosts;
@@ -133,14 +129,18 @@ public final class NodeHosts implements AutoCloseable {
      * Does short work for many volumes, node by node, so that no node's Job is started twice. If all Jobs can exist at once, they stay
      * for what follows.
      *
-     * @param nodeOf empty for a volume whose node is not known
+     * @param nodeOf empty for a volume that is left out
      */
-    public <T> void visit(List<T> volumes, Function<T, Optional<String>> nodeOf, Consumer<T> work) {
-        Map<Optional<String>, List<T>> byNode =
-                volumes.stream().collect(Collectors.groupingBy(nodeOf, LinkedHashMap::new, Collectors.toList()));
+    public <T> void visit(List<T> volumes, Function<T, Optional<String>> nodeOf, BiConsumer<String, List<T>> work) {
+        var byNode = new LinkedHashMap<String, List<T>>();
+        volumes.forEach(volume -> nodeOf.apply(volume)
+                .ifPresent(node ->
+                        byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(volume)));
         Workers.forEach(byNode.entrySet(), parallel(), node -> {
-            Workers.forEach(node.getValue(), MAX_PARALLEL_VISITS, work);
-            node.getKey().filter(_ -> byNode.size() > parallel()).ifPresent(this::release);
+            work.accept(node.getKey(), node.getValue());
+            if (byNode.size() > parallel()) {
+                release(node.getKey());
+            }
         });
     }
 

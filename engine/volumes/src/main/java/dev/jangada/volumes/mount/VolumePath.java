@@ -7,6 +7,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mover.VolumeLocation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -30,40 +31,43 @@ public record VolumePath(NodeHost host, String path, boolean isMountPoint, boole
 
     /** The directory of the operating system that this one is, also through a bind mount. Those are never overwritten. */
     public Optional<String> wholeSystemDirectory() {
-        return isBlock ? Optional.empty() : host.sameDirectory(path, SystemDirectories.NEVER_OVERWRITTEN);
-    }
-
-    /** Whether only the kubelet can mount a PV. That includes a {@code local} PV whose path is a device with a file system. */
-    public static boolean needsPod(NodeHost host, JsonNode volume) {
-        VolumeSource source = VolumeSource.of(volume);
-        return source.nodePath()
-                .map(path -> source.type().equals("local")
-                        && !source.isBlock()
-                        && host.resolve(path, true).isPresent())
-                .orElse(true);
+        return isBlock ? Optional.empty() : NodePath.of(host, path).systemDirectory();
     }
 
     /**
-     * Finds a PV that {@linkplain #needsPod needs no Pod}.
+     * Finds a PV that is a path on a node.
      *
+     * @return empty if only the kubelet can mount it. That includes a {@code local} PV whose path is a device with a file system
      * @throws Problem if the path does not exist on the node, or is a system directory
      */
-    public static VolumePath onNode(NodeHost host, JsonNode volume, SystemDirectories system) {
+    public static Optional<VolumePath> onNode(NodeHost host, JsonNode volume, SystemDirectories system) {
+        return onNode(host, volume, system, path -> NodePath.of(host, path));
+    }
+
+    /** The same, for a caller that has asked the host already. */
+    public static Optional<VolumePath> onNode(
+            NodeHost host, JsonNode volume, SystemDirectories system, Function<String, NodePath> lookUp) {
         String name = VolumeApi.name(volume);
         VolumeSource source = VolumeSource.of(volume);
-        String path = source.nodePath().orElseThrow();
+        if (source.nodePath().isEmpty()) {
+            return Optional.empty();
+        }
+        String path = source.nodePath().get();
+        NodePath found = lookUp.apply(path);
+        if (source.type().equals("local") && !source.isBlock() && found.device().isPresent()) {
+            return Optional.empty();
+        }
         system.check(name, path, host.kubeletRoot());
-        String real = host.resolve(path, source.isBlock())
+        String real = (source.isBlock() ? found.device() : found.directory())
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, MountMessage.PATH_MISSING, name, path, host.node()));
         // Links to devices are usual, but one could lead to the node's own disk.
         if (!source.isBlock() || host.isMounted(real)) {
             system.check(name, real, host.kubeletRoot());
         }
-        var found = new VolumePath(host, real, false, source.isBlock());
         if (!system.allows(real)) {
-            found.wholeSystemDirectory().ifPresent(directory -> system.check(name, directory));
+            found.systemDirectory().ifPresent(directory -> system.check(name, directory));
         }
-        return found;
+        return Optional.of(new VolumePath(host, real, false, source.isBlock()));
     }
 
     /**
@@ -75,8 +79,9 @@ public record VolumePath(NodeHost host, String path, boolean isMountPoint, boole
     public static VolumePath ofPod(NodeHosts hosts, JsonNode pod, JsonNode volume, SystemDirectories system) {
         NodeHost host = hosts.connect(Pods.node(pod));
         VolumeSource source = VolumeSource.of(volume);
-        if (!needsPod(host, volume)) {
-            return onNode(host, volume, system);
+        Optional<VolumePath> direct = onNode(host, volume, system);
+        if (direct.isPresent()) {
+            return direct.get();
         }
         String name = VolumeApi.name(volume);
         source.nodePath().ifPresent(device -> system.check(name, device));

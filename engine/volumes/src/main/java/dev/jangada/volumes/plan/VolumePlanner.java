@@ -16,7 +16,6 @@ import dev.jangada.volumes.mount.HelperPod;
 import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
-import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
@@ -34,8 +33,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Decides how each PVC is backed up. Only reads: one list for each kind, however many volumes there are. */
 public final class VolumePlanner {
@@ -84,30 +81,6 @@ public final class VolumePlanner {
             planner.notCovered.addAll(part.notCovered());
         }
         return new VolumePlan(planner.copies, dumps.dumps(), sorted(planner.gaps), sorted(planner.notCovered));
-    }
-
-    /** Looks for the volumes of a plan on their nodes, and turns those that cannot be read there into gaps. */
-    public static VolumePlan checkOnNodes(VolumePlan plan, NodeHosts hosts, SystemDirectories system) {
-        var failed = new ConcurrentHashMap<VolumeName, Missing>();
-        hosts.visit(plan.copies(), Copy::node, copy -> {
-            try {
-                copy.node().map(hosts::connect).ifPresent(host -> {
-                    if (!VolumePath.needsPod(host, copy.volume().tree())) {
-                        var _ = VolumePath.onNode(host, copy.volume().tree(), system);
-                    }
-                });
-            } catch (Problem problem) {
-                failed.put(copy.name(), new Missing(copy.name(), Remark.of(problem)));
-            }
-        });
-        return new VolumePlan(
-                plan.copies().stream()
-                        .filter(copy -> !failed.containsKey(copy.name()))
-                        .toList(),
-                plan.dumps(),
-                sorted(Stream.concat(plan.gaps().stream(), failed.values().stream())
-                        .toList()),
-                plan.notCovered());
     }
 
     private static List<Missing> sorted(List<Missing> list) {

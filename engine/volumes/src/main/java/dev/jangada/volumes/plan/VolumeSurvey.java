@@ -1,28 +1,19 @@
 package dev.jangada.volumes.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.Quantity;
 import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.problem.Problem;
 import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.NodeHosts;
-import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.SystemDirectories;
-import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeName;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -31,9 +22,6 @@ import java.util.stream.Collectors;
  * @param contents one for each PVC that the plan copies, in its order
  */
 public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
-
-    /** Volumes whose turn comes later are not looked at. */
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
     /**
      * What one volume holds.
@@ -44,34 +32,12 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
     public record Content(Copy copy, long bytes, boolean isMeasured, Optional<Database> database) {}
 
     /**
-     * Looks at the volumes that are mounted or on a node's disk. Changes nothing.
+     * Looks at the volumes that are mounted or on a node's disk, and turns those that cannot be read there into gaps. Changes nothing.
      *
      * @param withSizes whether to add up their files, which can take long
      */
     public static VolumeSurvey of(VolumePlan plan, NodeHosts hosts, SystemDirectories system, boolean withSizes) {
-        long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        var seen = new ConcurrentHashMap<VolumeName, Content>();
-        hosts.visit(plan.copies(), VolumeSurvey::node, copy -> {
-            if (System.nanoTime() - deadline < 0 && (withSizes || mayBeLive(plan, copy))) {
-                seen.put(copy.name(), look(plan, copy, hosts, system, withSizes));
-            }
-        });
-        return new VolumeSurvey(
-                plan,
-                plan.copies().stream()
-                        .map(copy -> seen.getOrDefault(copy.name(), unseen(copy)))
-                        .toList());
-    }
-
-    private static Optional<String> node(Copy copy) {
-        return copy.node().or(() -> runningPod(copy).map(Pods::node));
-    }
-
-    private static Optional<ObjectNode> runningPod(Copy copy) {
-        return copy.users().stream()
-                .map(KubeObject::tree)
-                .filter(Pods::isRunning)
-                .findFirst();
+        return new SurveyOnNodes(plan, hosts, system, withSizes).run();
     }
 
     /** The volumes of a plan with their capacities, without a look at the nodes. */
@@ -80,36 +46,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
                 plan, plan.copies().stream().map(VolumeSurvey::unseen).toList());
     }
 
-    private static Content look(
-            VolumePlan plan, Copy copy, NodeHosts hosts, SystemDirectories system, boolean withSize) {
-        try {
-            Optional<VolumePath> found = directory(copy, hosts, system);
-            if (found.isEmpty() || found.get().isBlock()) {
-                return unseen(copy);
-            }
-            VolumePath path = found.get();
-            Optional<Long> used = withSize ? path.host().usedBytes(path.path()) : Optional.empty();
-            Optional<Database> database = mayBeLive(plan, copy)
-                    ? path.host().databaseFile(path.path()).map(Database::of)
-                    : Optional.empty();
-            return new Content(copy, used.orElseGet(() -> capacity(copy)), used.isPresent(), database);
-        } catch (Problem reportedByTheBackup) {
-            return unseen(copy);
-        }
-    }
-
-    private static Optional<VolumePath> directory(Copy copy, NodeHosts hosts, SystemDirectories system) {
-        JsonNode volume = copy.volume().tree();
-        if (copy.node().isPresent()) {
-            NodeHost host = hosts.connect(copy.node().get());
-            if (!VolumePath.needsPod(host, volume)) {
-                return Optional.of(VolumePath.onNode(host, volume, system));
-            }
-        }
-        return runningPod(copy).map(pod -> VolumePath.ofPod(hosts, pod, volume, system));
-    }
-
-    private static Content unseen(Copy copy) {
+    static Content unseen(Copy copy) {
         return new Content(copy, capacity(copy), false, Optional.empty());
     }
 
@@ -119,7 +56,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
                 .orElse(0L);
     }
 
-    private static boolean mayBeLive(VolumePlan plan, Copy copy) {
+    static boolean mayBeLive(VolumePlan plan, Copy copy) {
         return !copy.users().isEmpty()
                 && copy.pauseObstacle().isPresent()
                 && !Database.acceptsLive(copy.claim(), copy.users())

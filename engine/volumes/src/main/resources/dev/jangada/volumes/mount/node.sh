@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Finds volumes on a node, and changes nothing. Arguments: "facts"; "directory" PATH; "device" PATH; "mounts" TEXT;
-# "same" PATH DIRECTORY...; "mapped" POD_DIRECTORY PV; "size" PATH; "databases" PATH NAMES HEADER; "survey" PATH...; "all-mounts".
+# Finds volumes on a node, and changes nothing. Arguments: "facts"; "paths" SYSTEM_DIRECTORIES PATH...; "mounts" TEXT;
+# "mapped" POD_DIRECTORY PV; "contents" SECONDS NAMES HEADER [QUESTIONS PATH]...; "survey" PATH...; "all-mounts".
 set -eu
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
@@ -18,6 +18,15 @@ runtime_configuration() {
   timeout 10 containerd config dump || :
 }
 
+databases() {
+  timeout 10 find . -xdev -maxdepth 6 -regextype posix-extended -regex ".*/($names)" -printf '%y %P\n' 2>/dev/null | head -n 20
+  # SQLite files can have any name. Only those that were written lately are opened, and nothing of them is printed.
+  timeout 5 find . -xdev -maxdepth 6 -type f -size +1 -cmin -1440 -printf '%s %P\n' 2>/dev/null | awk '$1 % 512 == 0' | head -n 200 |
+    while read -r _ name; do
+      ! dd if="./$name" bs=16 count=1 iflag=nofollow,nonblock status=none 2>/dev/null | grep -qa "^$header" || printf 's %s\n' "$name"
+    done
+}
+
 case $1 in
   facts)
     echo "id $(cat /proc/sys/kernel/random/boot_id)"
@@ -25,27 +34,33 @@ case $1 in
     kubelet_arguments | sed -n -e 's/^--root-dir=/root /p' -e '/^--root-dir$/{n;s/^/root /p;}'
     runtime_configuration 2>/dev/null | sed -nE "s/^ *(sandbox_image|sandbox|pause_image) *= *[\"']([^\"']+)[\"'].*/pause \\2/p"
     ;;
-  directory) [ ! -d "$2" ] || readlink -f -- "$2" ;;
-  device) [ ! -b "$2" ] || readlink -f -- "$2" ;;
-  mounts) cut -d' ' -f5 /proc/self/mountinfo | grep -F -- "$2" || : ;;
-  same)
-    path=$2
+  paths)
+    others=$2
     shift 2
-    for other; do
-      # A Job sees its own programs in the place of /usr.
-      # shellcheck disable=SC3013 # dash, bash and BusyBox have it.
-      if [ "$path" -ef "$other" ] || [ "$path" -ef "/proc/1/root$other" ]; then echo "$other"; fi
+    for path; do
+      directory='' device='' same=''
+      [ ! -b "$path" ] || device=$(readlink -f -- "$path")
+      [ ! -d "$path" ] || directory=$(readlink -f -- "$path")
+      for other in $others; do
+        # A Job sees its own programs in the place of /usr.
+        # shellcheck disable=SC3013 # dash, bash and BusyBox have it.
+        if [ "$directory" -ef "$other" ] || [ "$directory" -ef "/proc/1/root$other" ]; then same=${same:-$other}; fi
+      done
+      printf '%s\0' "$directory" "$device" "$same"
     done
     ;;
-  size) timeout 10 du -sxk -- "$2" 2>/dev/null | cut -f1 | head -n 1 ;;
-  databases)
-    cd -- "$2"
-    timeout 10 find . -xdev -maxdepth 6 -regextype posix-extended -regex ".*/($3)" -printf '%y %P\n' 2>/dev/null | head -n 20
-    # SQLite files can have any name. Only those that were written lately are opened, and nothing of them is printed.
-    timeout 5 find . -xdev -maxdepth 6 -type f -size +1 -cmin -1440 -printf '%s %P\n' 2>/dev/null | awk '$1 % 512 == 0' | head -n 200 |
-      while read -r _ name; do
-        ! dd if="./$name" bs=16 count=1 iflag=nofollow,nonblock status=none 2>/dev/null | grep -qa "^$4" || printf 's %s\n' "$name"
-      done
+  mounts) cut -d' ' -f5 /proc/self/mountinfo | grep -F -- "$2" || : ;;
+  contents)
+    end=$(($(date +%s) + $2)) names=$3 header=$4
+    shift 4
+    while [ $# -gt 0 ]; do
+      case $1 in *size*) timeout 10 du -sxk -- "$2" 2>/dev/null | cut -f1 | head -n 1 ;; esac
+      printf '\0'
+      case $1 in *database*) (cd -- "$2" && databases) || : ;; esac
+      printf '\0'
+      shift 2
+      [ "$(date +%s)" -lt "$end" ] || break
+    done
     ;;
   survey)
     shift
