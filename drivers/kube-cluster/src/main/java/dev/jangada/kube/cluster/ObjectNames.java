@@ -17,7 +17,7 @@ public final class ObjectNames {
     private static final String METADATA_LIST =
             "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1," + ApiClient.JSON;
 
-    private static final int PAGE_SIZE = 500;
+    private static final int PAGE_SIZE = 2_000;
 
     private ObjectNames() {}
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 
 /** Compression of blobs and documents with zstd. */
 public final class Zstandard {
@@ -64,6 +65,10 @@ public final class Zstandard {
 
     /** Compresses data. */
     public static byte[] compress(byte[] plain) {
+        return withContext(context -> compress(plain, context));
+    }
+
+    private static <T> T withContext(Function<ZstdCompressCtx, T> work) {
         ZstdCompressCtx context = COMPRESSING.poll();
         if (context == null) {
             context = new ZstdCompressCtx();
@@ -71,7 +76,7 @@ public final class Zstandard {
             context.setChecksum(false);
         }
         try {
-            return compress(plain, context);
+            return work.apply(context);
         } finally {
             COMPRESSING.add(context);
         }
@@ -93,8 +98,9 @@ public final class Zstandard {
 
     /** Compresses data; empty if that does not make it shorter. */
     public static Optional<byte[]> compressIfShorter(byte[] plain) {
-        byte[] compressed = compress(plain);
-        return compressed.length < plain.length ? Optional.of(compressed) : Optional.empty();
+        byte[] buffer = new byte[Math.toIntExact(Zstd.compressBound(plain.length))];
+        int length = withContext(context -> context.compress(buffer, plain));
+        return length < plain.length ? Optional.of(Arrays.copyOf(buffer, length)) : Optional.empty();
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.jangada.repository.Repository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -42,6 +43,9 @@ final class StatusCheck {
     private static final Duration MIN_FOLLOW_UP_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration API_WITHOUT_QUORUM_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The least time for the repository. Deriving its key takes long on a busy machine, which says nothing about the backups. */
+    private static final Duration REPOSITORY_TIMEOUT = Duration.ofMinutes(1);
 
     private final StatusRequest order;
     private final Instant now;
@@ -152,7 +156,8 @@ final class StatusCheck {
                 status.completeExceptionally(bug);
             }
         });
-        return time.within(order.limit(), status, () -> Optional.of(BackupStatus.unreadable(late(order.limit()), now)));
+        Duration limit = Collections.max(List.of(REPOSITORY_TIMEOUT, order.limit()));
+        return time.within(limit, status, () -> Optional.of(BackupStatus.unreadable(late(limit), now)));
     }
 
     /** Looks for what the newest backup has and the cluster has not, if both can be read and are of the same cluster. */

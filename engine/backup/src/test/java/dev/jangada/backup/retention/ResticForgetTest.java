@@ -198,7 +198,8 @@ class ResticForgetTest {
                     when within.bucket() == RetentionPeriod.LAST -> words.add("within " + within.age());
                     case KeepReason.Within within -> words.add(name(within.bucket()) + " within " + within.age());
                     case KeepReason.Tagged tagged -> words.add("has tags " + new TreeSet<>(tagged.tags()));
-                    case KeepReason.Held _, KeepReason.Pinned _ -> throw new AssertionError(reason);
+                    case KeepReason.Held _, KeepReason.Pinned _, KeepReason.LastStart _ ->
+                        throw new AssertionError(reason);
                     case KeepReason.Safety safety -> assertThat(safety).isEqualTo(KeepReason.Safety.LAST_COMPLETE);
                 }
             }

@@ -3,7 +3,10 @@ package dev.jangada.backup.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.AgeLimit;
+import dev.jangada.backup.play.PlainRepository;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.Headroom;
+import dev.jangada.concurrent.Backoff;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.kube.cluster.KubeconfigContext;
@@ -18,6 +21,8 @@ import dev.jangada.lab.Lab;
 import dev.jangada.lab.SourceCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,22 +33,31 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real clusters, as they look from outside. */
 @Lab
 class ClusterStatusTest {
 
     private static StatusRequest order(Optional<Supplier<StatusRequest.Api>> api, Optional<EtcdAccess> etcd) {
+        return order(api, etcd, Optional.empty(), Duration.ofSeconds(20));
+    }
+
+    private static StatusRequest order(
+            Optional<Supplier<StatusRequest.Api>> api,
+            Optional<EtcdAccess> etcd,
+            Optional<StatusRequest.BackupsReader> backups,
+            Duration limit) {
         return new StatusRequest(
                 "production",
                 api,
                 etcd,
-                Optional.empty(),
+                backups,
                 Optional.empty(),
                 Optional.of(AgeLimit.fixed(Duration.ofHours(26))),
                 Optional.empty(),
                 Optional.empty(),
-                Duration.ofSeconds(20),
+                limit,
                 () -> Duration.ZERO,
                 words -> String.join(" ", words),
                 List::of,
@@ -93,6 +107,29 @@ class ClusterStatusTest {
             assertThat(status.certificates()).allMatch(one -> one.ends().isAfter(Instant.now()));
         } finally {
             cluster.kubectl("delete", "node", "status-a", "status-b");
+        }
+    }
+
+    @Test
+    void aSlowRepositoryIsReadWhateverTheTimeoutOfTheCluster(@TempDir Path directory) {
+        try (Repository repository = PlainRepository.init(directory)) {
+            StatusRequest.BackupsReader slow = reader -> {
+                Backoff.sleep(Duration.ofMillis(500));
+                reader.accept(repository);
+            };
+            Supplier<StatusRequest.Api> silent = () -> {
+                Backoff.sleep(Duration.ofMinutes(5));
+                throw new IllegalStateException("not interrupted");
+            };
+
+            ClusterStatus status = ClusterStatus.of(
+                    order(Optional.of(silent), Optional.empty(), Optional.of(slow), Duration.ofMillis(10)),
+                    Clock.systemUTC());
+
+            assertThat(status.api().orElseThrow().isKnown()).isFalse();
+            assertThat(status.backups().orElseThrow().unreadable()).isEmpty();
+            assertThat(status.has(FindingType.NO_BACKUP)).isTrue();
+            assertThat(status.protection().layers(State.UNKNOWN)).isEmpty();
         }
     }
 

@@ -56,6 +56,7 @@ public final class Worker {
     public static void main(String[] arguments) throws IOException {
         Thread main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(main)));
+        HeapKeeper.start();
         // A channel, because only its reads can be interrupted.
         InputStream input = Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel());
         serve(input, new FileOutputStream(FileDescriptor.out), Path.of(arguments[1]), Path.of(arguments[2]));
