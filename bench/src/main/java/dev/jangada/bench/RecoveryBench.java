@@ -30,6 +30,14 @@ final class RecoveryBench {
     private static final int MEGABYTE = 1_000_000;
     private static final Pattern TIME = Pattern.compile("\"time\":\"([^\"]+)\"");
 
+    /** The lab gives each Go program one thread, which real hosts do not. */
+    static final String ALL_THREADS = """
+    rm /usr/lib/systemd/system.conf.d/lab.conf
+    systemctl daemon-reexec
+    sed -i 's/^    imagePullPolicy:.*/&\\n    env: [{name: GOMAXPROCS, value: ""}, {name: GOGC, value: ""}]/' /etc/kubernetes/manifests/*.yaml
+    systemctl restart containerd kubelet
+    """;
+
     /**
      * A recovery.
      *
@@ -46,6 +54,8 @@ final class RecoveryBench {
         for (int size : sizes) {
             try (HostCluster cluster =
                     HostCluster.start(options -> options.masters(3).kubernetes().disk(1_000 + 10 * size))) {
+                cluster.all(host -> host.shell(ALL_THREADS));
+                cluster.awaitNodes();
                 var random = new Random(1);
                 byte[] value = new byte[MEGABYTE];
                 for (int i = 0; i < size; i++) {

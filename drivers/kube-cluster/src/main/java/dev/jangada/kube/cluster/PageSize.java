@@ -48,12 +48,17 @@ final class PageSize {
      * @param kubernetes the server's version, {@code v1.36.1} say
      */
     static PageSize of(Optional<String> kubernetes, ResourceKind kind) {
-        return new PageSize(!kind.plural().equals("events")
+        return new PageSize(isStreamed(kubernetes, kind));
+    }
+
+    /** Whether the server needs little memory for a long page. */
+    static boolean isStreamed(Optional<String> kubernetes, ResourceKind kind) {
+        return !kind.plural().equals("events")
                 && kubernetes
                         .map(MINOR::matcher)
                         .filter(Matcher::find)
                         .map(version -> Integer.parseInt(version.group(1)) >= FIRST_THAT_MINOR)
-                        .orElse(false));
+                        .orElse(false);
     }
 
     /**
