@@ -181,7 +181,7 @@ final class VolumeBench {
                         "RESTIC_PASSWORD",
                         "bench",
                         "JANGADA_JAVA_OPTS",
-                        "-Xmx" + heap,
+                        files > MAX_FILES_FOR_USUAL_HEAP ? "-Xmx" + heap : "",
                         Launcher.CLASS_PATH,
                         System.getProperty("java.class.path")));
         if ((long) field(run, 2) != files) {
