@@ -24,6 +24,11 @@ record ScheduledBackups(PackageHost node1) {
 
     /** Writes the settings, with these additional ones, and creates the repository. */
     void configure(HostCluster cluster, String settings) throws IOException {
+        configure(cluster, "url: /srv/backups", settings);
+    }
+
+    /** @param repository the keys of that section, without the passphrase */
+    void configure(HostCluster cluster, String repository, String settings) throws IOException {
         SystemdHost host = node1.host();
         host.write("/root/.ssh/id_ed25519", Files.readString(cluster.privateKey()));
         host.write("/root/.ssh/known_hosts", Files.readString(cluster.knownHosts()));
@@ -38,10 +43,10 @@ record ScheduledBackups(PackageHost node1) {
                 hosts:
                 - {name: node1, address: %s, user: root, roles: [control-plane, etcd]}
                 - {name: node2, address: %s, user: root, roles: [worker]}
-                repository: {url: /srv/backups, passwordFile: /etc/jangada/passphrase}
+                repository: {%s, passwordFile: /etc/jangada/passphrase}
                 schedule: {calendar: "%02d:00", prune: always}
                 notify: {webhookUrlFile: /etc/jangada/webhook}
-                """.formatted(host.address(), cluster.host("node2").address(), hour));
+                """.formatted(host.address(), cluster.host("node2").address(), repository, hour));
         node1.startFakeWebhook();
         node1.must("chmod 600 /root/.ssh/id_ed25519 /etc/jangada/{passphrase,webhook}");
         jangada("repository init");

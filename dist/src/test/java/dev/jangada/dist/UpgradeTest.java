@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.lab.Parts;
+import dev.jangada.lab.S3Gateway;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A host runs the release 6ef495c with its timer, recorder and volume backups, and is upgraded with the Debian package. */
+/** A host runs an earlier release with its timer, recorder and volume backups, and is upgraded with the Debian package. */
 @Tag("lab")
 @Tag("root")
 @Tag("full")
@@ -56,20 +58,8 @@ final class UpgradeTest {
         node1.installPackage(Parts.path("jangada-6ef495c"));
         assertThat(node1.must("jangada --version")).startsWith("jangada 0.1.0-SNAPSHOT");
         backups.configure(lab.cluster(), "volumes: {bandwidth: 100MB}\nretention: {keepLast: 20}\n");
-        lab.apply("shop", SetupTest.SHOP);
-        var _ = lab.awaitReady("shop", "web-0");
-        backups.jangada("schedule install --continuous");
-        backups.await(
-                "the first backup of the recorder",
-                () -> backups.tryJangada("backup show").exit() == 0);
-        liveOneDay();
-        liveOneDay();
-        String recorder = recorderProcess();
+        upgradeAfterTwoDays();
 
-        node1.installPackage();
-
-        assertThat(recorderProcess()).as("the recorder was restarted").isNotIn(recorder, "0");
-        liveOneDay();
         assertThat(json(backups.jangada("schedule status -o json"))
                         .at("/lastRun/tool")
                         .asText())
@@ -97,6 +87,66 @@ final class UpgradeTest {
         assertRestores(states.getLast());
         liveOneDay();
         backups.jangada("repository check --read-data");
+    }
+
+    @Test
+    void aHostWithACopyAndObjectLockIsUpgradedFromVersion1() throws IOException {
+        try (S3Gateway s3 = S3Gateway.startAt(node1.host())) {
+            s3.createLockableBucket("backups");
+            node1.installPackage(Parts.path("jangada-15db303"));
+            node1.host().write("/etc/jangada/s3.crt", Files.readString(s3.caFile()));
+            node1.host()
+                    .write(
+                            "/etc/jangada/s3.env",
+                            "AWS_ACCESS_KEY_ID=%s\nAWS_SECRET_ACCESS_KEY=%s\n"
+                                    .formatted(s3.accessKey(), s3.secretKey()));
+            node1.must("chmod 600 /etc/jangada/s3.env; mkdir -p /srv/copy");
+            backups.configure(
+                    lab.cluster(),
+                    "url: 's3:%s/backups/production', caFile: s3.crt, credentialsFile: s3.env, protectFor: 2d"
+                            .formatted(s3.endpoint()),
+                    "volumes: true\nretention: {keepLast: 20}\ncopies: [{name: second, url: /srv/copy}]\n");
+            lab.apply(
+                    "busy",
+                    SetupTest.SHOP.replace(
+                            "[sleep, \"86400\"]", "[sh, -c, 'while date >>/data/log; do usleep 20000; done']"));
+            var _ = lab.awaitReady("busy", "web-0");
+
+            upgradeAfterTwoDays();
+
+            assertThat(json(backups.jangada("volumes list -n busy -o json")).findValuesAsText("consistency"))
+                    .as("a Pod that keeps writing is not paused")
+                    .containsOnly("live");
+            assertThat(backups.jangada("status --timeout 120s"))
+                    .containsPattern("second copy +on")
+                    .containsPattern("object lock +on")
+                    .containsPattern("drill +off");
+            assertThat(node1.must("touch /var/log/notifications; cat /var/log/notifications"))
+                    .isEmpty();
+            backups.jangada("repository check --read-data");
+            backups.jangada("repository check --read-data -r second");
+            states.forEach(this::assertRestores);
+            State first = states.getFirst();
+            assertRestores(new State(first.source() + " -r second", first.order(), first.files()));
+        }
+    }
+
+    /** Ends with the first day of this release. */
+    private void upgradeAfterTwoDays() throws IOException {
+        lab.apply("shop", SetupTest.SHOP);
+        var _ = lab.awaitReady("shop", "web-0");
+        backups.jangada("schedule install --continuous");
+        backups.await(
+                "the first backup of the recorder",
+                () -> backups.tryJangada("backup show").exit() == 0);
+        liveOneDay();
+        liveOneDay();
+        String recorder = recorderProcess();
+
+        node1.installPackage();
+
+        assertThat(recorderProcess()).as("the recorder was restarted").isNotIn(recorder, "0");
+        liveOneDay();
     }
 
     /** New data, a successful night, and a change that only the recorder sees. */

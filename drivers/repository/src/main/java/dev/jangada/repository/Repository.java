@@ -79,6 +79,7 @@ public final class Repository implements AutoCloseable {
     private final DamageLog.Scope scope;
     private final @Nullable Repository outer;
     private final RecordOfSnapshots record;
+    private final Snapshots snapshots;
 
     /** The record of the nested repository; empty if this one has no record either. */
     private final Optional<RecordFiles> nestedRecord;
@@ -142,6 +143,7 @@ public final class Repository implements AutoCloseable {
         this.keys = new Keys(direct, nesting, opening, options);
         this.index = new LazyIndex(files());
         this.record = new RecordOfSnapshots(recordFiles, files());
+        this.snapshots = new Snapshots(files(), record);
         this.nestedRecord = recordFiles
                 .filter(_ -> outer == null)
                 .map(_ -> recordFiles(direct, opening, options, FileKind.VOLUME_RECORD));
@@ -443,7 +445,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the snapshots, to list and load them. */
     public Snapshots snapshots() {
-        return new Snapshots(files(), record);
+        return snapshots;
     }
 
     /** The snapshots whose files are damaged in the storage, even if the local cache still has them. */

@@ -3,6 +3,7 @@ package dev.jangada.repository.read;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.backend.CachingBackend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.documents.EncryptedFiles;
@@ -11,13 +12,17 @@ import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.record.RecordOfSnapshots;
+import java.lang.ref.SoftReference;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +34,9 @@ public final class Snapshots {
 
     private final EncryptedFiles files;
     private final RecordOfSnapshots record;
+
+    /** What was loaded last, if the cache would give the same. A scheduled run lists the snapshots dozens of times. */
+    private volatile SoftReference<Map<Id, Snapshot>> loaded = new SoftReference<>(Map.of());
 
     /** Creates access to the snapshots of a repository. */
     public Snapshots(EncryptedFiles files, RecordOfSnapshots record) {
@@ -51,7 +59,13 @@ public final class Snapshots {
     public Map<Id, Snapshot> all(BiConsumer<Id, Problem> damaged) {
         Map<Id, Snapshot> found = Collections.synchronizedMap(new TreeMap<>());
         var ids = new HashSet<>(record.recorded());
-        ids.addAll(files.list(FileKind.SNAPSHOT));
+        Map<Id, Snapshot> known = Objects.requireNonNullElse(loaded.get(), Map.of());
+        // One that is no longer listed is asked for, because it may have vanished.
+        for (Id listed : files.list(FileKind.SNAPSHOT)) {
+            ids.add(listed);
+            Optional.ofNullable(known.get(listed)).ifPresent(snapshot -> found.put(listed, snapshot));
+        }
+        ids.removeAll(found.keySet());
         Set<Id> missed = ConcurrentHashMap.newKeySet();
         Workers.forEach(ids, files.backend().connections(), id -> {
             try {
@@ -63,6 +77,9 @@ public final class Snapshots {
             }
         });
         record.missed(missed);
+        if (files.backend() instanceof CachingBackend) {
+            loaded = new SoftReference<>(new HashMap<>(found));
+        }
         var sorted = new LinkedHashMap<Id, Snapshot>();
         found.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().time()))

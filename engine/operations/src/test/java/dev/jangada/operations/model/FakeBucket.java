@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,6 +60,9 @@ final class FakeBucket {
 
     /** Whether the server refuses to set locks, as for credentials without that permission. */
     volatile boolean refusesLocks;
+
+    /** The requests so far, by their names. A listing counts once, however long it is. */
+    final Map<String, Long> requests = new ConcurrentHashMap<>();
 
     private final FakeDisk disk;
     private final FakeTime time;
@@ -128,6 +132,13 @@ final class FakeBucket {
         return (Backend) Proxy.newProxyInstance(
                 Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
                     Supplier<@Nullable Object> call = () -> invoke(inner, method, arguments);
+                    if (arguments != null && (arguments[0] instanceof Handle || arguments[0] instanceof FileKind)) {
+                        requests.merge(
+                                method.getName() + " "
+                                        + (arguments[0] instanceof Handle handle ? handle.kind() : arguments[0]),
+                                1L,
+                                Long::sum);
+                    }
                     return switch (method.getName()) {
                         case "versions" -> Optional.of(new FakeVersions(inner));
                         case "lockingUploads" -> around(inner, Optional.of((UploadLock) arguments[0]));
@@ -181,6 +192,7 @@ final class FakeBucket {
 
         private <T> T request(Supplier<T> work) {
             backend.onCall().run();
+            requests.merge("versions and locks", 1L, Long::sum);
             synchronized (disk) {
                 return work.get();
             }

@@ -13,6 +13,7 @@ final class UserChoices {
     int keepLast = 2;
     int keepDaily;
     int keepWeekly;
+    int keepMonthly;
     int keepWithinDays;
     int keepChangesDays = 2;
     int pruneDays = 3;
@@ -70,6 +71,7 @@ final class UserChoices {
         return "keepLast: " + keepLast + ", keepChanges: " + keepChangesDays + "d"
                 + (keepDaily > 0 ? ", keepDaily: " + keepDaily : "")
                 + (keepWeekly > 0 ? ", keepWeekly: " + keepWeekly : "")
+                + (keepMonthly > 0 ? ", keepMonthly: " + keepMonthly : "")
                 + (keepWithinDays > 0 ? ", keepWithin: " + keepWithinDays + "d" : "");
     }
 }
