@@ -64,7 +64,7 @@ final class SetupTest {
             terminal.answer("Are they the same? [y/N]", "y");
             terminal.answer("Start workloads in drills? [y/N]", "y");
             terminal.answer("shown), or Enter to skip:", PackageHost.WEBHOOK_URL);
-            terminal.answer("first backup? [y/N]", "y");
+            terminal.answer("backup now? [y/N]", "y");
 
             assertProtected(node1, terminal, start);
             assertThat(terminal.screen())
@@ -89,7 +89,7 @@ final class SetupTest {
             terminal.answer("São iguais? [s/N]", "s");
             terminal.answer("nos simulados? [s/N]", "n");
             terminal.answer("exibida), ou Enter para pular:", PackageHost.WEBHOOK_URL);
-            terminal.answer("primeiro backup? [s/N]", "s");
+            terminal.answer("backup agora? [s/N]", "s");
 
             assertProtected(node1, terminal, start);
             assertThat(terminal.screen())
