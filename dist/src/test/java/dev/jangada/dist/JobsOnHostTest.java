@@ -459,6 +459,7 @@ final class JobsOnHostTest {
                         "--etcd-binary=" + Parts.path("etcd"),
                         "--api-server-binary=" + Parts.path("kube-apiserver")))
                 .containsIgnoringWhitespaces(
-                        "the application started. The command in jangada.dev/drill-check succeeded.");
+                        "the application started. Its files have no database that a drill can check.",
+                        "The command in jangada.dev/drill-check succeeded.");
     }
 }
