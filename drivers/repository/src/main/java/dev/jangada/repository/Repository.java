@@ -143,7 +143,6 @@ public final class Repository implements AutoCloseable {
         this.keys = new Keys(direct, nesting, opening, options);
         this.index = new LazyIndex(files());
         this.record = new RecordOfSnapshots(recordFiles, files());
-        this.snapshots = new Snapshots(files(), record);
         this.nestedRecord = recordFiles
                 .filter(_ -> outer == null)
                 .map(_ -> recordFiles(direct, opening, options, FileKind.VOLUME_RECORD));
@@ -155,6 +154,7 @@ public final class Repository implements AutoCloseable {
                 () -> Stream.concat(damageLog.read(scope).damage().packs().stream(), toldDamaged.stream()));
         this.maintenance = new Maintenance(
                 new EncryptedFiles(direct, opening.key()), files(), locks(), record, index, options.writing());
+        this.snapshots = new Snapshots(files(), record);
     }
 
     /**
