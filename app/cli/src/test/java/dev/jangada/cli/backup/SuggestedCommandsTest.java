@@ -174,7 +174,7 @@ class SuggestedCommandsTest {
 
         user = BackupFixture.onDirectory(folder, CLUSTER);
         Path settings = folder.resolve("jangada.yaml");
-        String slow = "passwordCommand: [sh, -c, 'sleep 3; cat %s']".formatted(folder.resolve("passphrase"));
+        String slow = "passwordCommand: [sh, -c, 'sleep 65; cat %s']".formatted(folder.resolve("passphrase"));
         Files.writeString(settings, Files.readString(settings).replace("passwordFile: passphrase", slow));
         assertThat(advice.followHasty(FindingType.REPOSITORY_UNKNOWN).out())
                 .contains("nodes")

@@ -17,7 +17,6 @@ import dev.jangada.repository.Repository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -44,7 +43,7 @@ final class StatusCheck {
 
     private static final Duration API_WITHOUT_QUORUM_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The least time for the repository. Deriving its key takes long on a busy machine, which says nothing about the backups. */
+    /** The additional time for the repository. Deriving its key takes long on a busy machine, which says nothing about the backups. */
     private static final Duration REPOSITORY_TIMEOUT = Duration.ofMinutes(1);
 
     private final StatusRequest order;
@@ -156,7 +155,7 @@ final class StatusCheck {
                 status.completeExceptionally(bug);
             }
         });
-        Duration limit = Collections.max(List.of(REPOSITORY_TIMEOUT, order.limit()));
+        Duration limit = REPOSITORY_TIMEOUT.plus(order.limit());
         return time.within(limit, status, () -> Optional.of(BackupStatus.unreadable(late(limit), now)));
     }
 
