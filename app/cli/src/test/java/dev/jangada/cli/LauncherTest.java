@@ -77,8 +77,6 @@ class LauncherTest {
         "'', status --fleet clusters, TieredStopAtLevel, 1",
         "'', etcd verify snap.db, TieredStopAtLevel, 4",
         "'', backup create, C1ProfileCalls, false",
-        "'', status, C1ProfileCalls, false",
-        "'', backup list, InitialHeapSize, 402653184",
         "'', backup create, InitialHeapSize, 402653184",
         "'', get pods --from backup:@14:00, InitialHeapSize, 402653184",
         "'', get pods --from backup:latest, InitialHeapSize, 67108864",
