@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * of a healthy cluster beside the build in {@code JANGADA_BASELINE}, or else beside kubectl listing the names of the same objects.
  */
 final class EverydayBench {
-    private static final int BACKUPS = 7;
-    private static final int ROUNDS = 9;
+    private static final int LISTED_BACKUPS = 7;
+    private static final int TIMED_ROUNDS = 9;
 
     private EverydayBench() {}
 
@@ -38,7 +38,7 @@ final class EverydayBench {
                                     cluster.kubeconfig(),
                                     cluster.etcd().endpoint()));
             var _ = ours.run("repository", "init");
-            for (int i = 0; i < BACKUPS; i++) {
+            for (int i = 0; i < LISTED_BACKUPS; i++) {
                 var _ = ours.run("backup", "create", settings);
             }
             var _ = ours.run("backup", "verify", settings);
@@ -87,10 +87,10 @@ final class EverydayBench {
 
     /** The first round fills the caches, and does not count. */
     private static void compare(String names, Supplier<Run> command, Supplier<Run> peer) {
-        List<List<Run>> rounds = IntStream.rangeClosed(0, ROUNDS)
+        List<List<Run>> rounds = IntStream.rangeClosed(0, TIMED_ROUNDS)
                 .mapToObj(_ -> List.of(command.get().withoutOutput(), peer.get().withoutOutput()))
                 .toList()
-                .subList(1, ROUNDS + 1);
+                .subList(1, TIMED_ROUNDS + 1);
         BiFunction<Integer, Function<Run, Double>, Double> median = (who, figure) -> Median.of(
                 rounds.stream().map(round -> figure.apply(round.get(who))).toList());
         System.out.printf(

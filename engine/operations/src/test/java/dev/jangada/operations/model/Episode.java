@@ -289,7 +289,7 @@ record Episode(String name, Consumer<Simulation> story) {
         life.hasOtherAlarm = false;
     }
 
-    /** Stands in for a drill of the newest backup, of which only the result is stored. */
+    /** Stores the result of a drill of the newest backup. It is a stand-in: no drill runs. */
     private static Id drill(Simulation life, DrilledWorkload.State state) {
         Id newest = life.model.first.backups.lastEntry().getKey();
         life.time.pass(Duration.ofMinutes(1));

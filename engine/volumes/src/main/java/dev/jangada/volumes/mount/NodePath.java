@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param systemDirectory the directory of the operating system that it is, by device and inode
  */
 public record NodePath(Optional<String> directory, Optional<String> device, Optional<String> systemDirectory) {
-    private static final int FIELDS = 3;
+    private static final int FIELDS_PER_PATH = 3;
 
     /** Keeps a command line short. */
     public static final int MAX_PER_COMMAND = 100;
@@ -39,7 +39,9 @@ public record NodePath(Optional<String> directory, Optional<String> device, Opti
                 found.put(
                         some.get(i),
                         new NodePath(
-                                field.apply(FIELDS * i), field.apply(FIELDS * i + 1), field.apply(FIELDS * i + 2)));
+                                field.apply(FIELDS_PER_PATH * i),
+                                field.apply(FIELDS_PER_PATH * i + 1),
+                                field.apply(FIELDS_PER_PATH * i + 2)));
             }
         });
         return found;
