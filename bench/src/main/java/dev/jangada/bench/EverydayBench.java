@@ -2,6 +2,9 @@ package dev.jangada.bench;
 
 import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.kube.model.ResourceKind;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.Json;
+import dev.jangada.lab.Api;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
 import java.io.IOException;
@@ -28,6 +31,7 @@ final class EverydayBench {
     static void run(int objects, Path jangada, Path scratch) throws IOException {
         Path folder = Files.createTempDirectory(scratch, "everyday-");
         try (ControlPlane cluster = Loading.cluster(objects)) {
+            reportNodesReady(cluster.api());
             var ours =
                     new RepositoryCommands(jangada, folder.resolve("repository"), BackupPlace.password(folder), folder);
             String settings = "--config="
@@ -82,6 +86,15 @@ final class EverydayBench {
             });
         } finally {
             Fillings.delete(folder);
+        }
+    }
+
+    /** The nodes have no kubelets, and no controller takes this back. */
+    private static void reportNodesReady(Api api) {
+        ObjectNode patch = Json.object();
+        patch.putObject("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True");
+        for (ObjectNode node : api.resources().list("v1", "Node")) {
+            var _ = api.patch("/api/v1/nodes/" + node.at("/metadata/name").asText() + "/status", patch);
         }
     }
 
