@@ -73,7 +73,7 @@ public final class BackupJudge {
         hosts();
         objects();
         if (!isOtherCluster && !circumstances.isNewCluster()) {
-            new DeletionHolds(earlier, holds, comparison).judge(circumstances.routineNamespaces());
+            new DeletionHolds(earlier, holds, comparison).judge(manifest.complete(), circumstances.routineNamespaces());
         }
         // After the comparison, so that the accepted change does not open the hold again.
         holds.replace(this::afterAcceptance);

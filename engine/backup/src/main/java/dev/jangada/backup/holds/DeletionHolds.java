@@ -6,12 +6,18 @@ import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.kube.model.Glob;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Holds the last backup from before a namespace, a PVC or many objects were deleted, until they are back. */
 public final class DeletionHolds {
     /** Each hold is a tag of every backup, and a cluster for tests can delete hundreds of namespaces a day. */
     private static final int MAX_HOLDS = 50;
+
+    /** A namespace that loses objects before every backup must not displace the holds of the others. */
+    private static final int MAX_HOLDS_OF_A_NAMESPACE = 3;
 
     private static final int MAX_COMPARISONS = 5;
 
@@ -32,8 +38,13 @@ public final class DeletionHolds {
         this.comparison = comparison;
     }
 
-    /** @param routine the namespaces whose deletion the user does not want to hear about */
-    void judge(List<Glob> routine) {
+    /**
+     * Opens and ends the holds.
+     *
+     * @param isComplete whether the new backup has no gaps
+     * @param routine the namespaces whose deletion the user does not want to hear about
+     */
+    void judge(boolean isComplete, List<Glob> routine) {
         earlier.held().forEach(this::endIfBack);
         // The loss of most objects has a hold with an alarm.
         if (holds.find(Hold.OBJECTS).filter(Hold::needsAttention).isEmpty()) {
@@ -42,6 +53,9 @@ public final class DeletionHolds {
                 var losses = comparison.since(before, List.of());
                 if (losses.isPresent()) {
                     losses.get().forEach((namespace, loss) -> open(namespace, loss, before, routine));
+                    if (isComplete && !before.complete()) {
+                        compareAcrossGaps(before, routine);
+                    }
                     break;
                 }
             }
@@ -49,9 +63,34 @@ public final class DeletionHolds {
         List<Hold> open = holds.all().stream()
                 .filter(hold -> hold.namespace().isPresent())
                 .toList();
-        open.stream()
-                .limit(Math.max(0, open.size() - MAX_HOLDS))
-                .forEach(oldest -> holds.close(oldest.subject(), oldest.reason()));
+        open.stream().limit(Math.max(0, open.size() - MAX_HOLDS)).forEach(holds::close);
+    }
+
+    /** What was deleted while backups had gaps for its kind is in none of those, so only the last complete one shows the loss. */
+    private void compareAcrossGaps(Backup partial, List<Glob> routine) {
+        List<Backup> backups = earlier.ofThisCluster().toList();
+        Optional<Backup> complete = backups.stream()
+                .skip(backups.indexOf(partial))
+                .filter(Backup::complete)
+                .findFirst();
+        complete.ifPresent(before -> {
+            // These were noticed in spite of the gaps, and may have been accepted since.
+            Set<String> noticed = Stream.concat(
+                            holds.all().stream(),
+                            backups.subList(0, backups.indexOf(before)).stream()
+                                    .flatMap(backup ->
+                                            Hold.among(backup.snapshot().tags()).stream()))
+                    .filter(hold -> hold.since().isAfter(before.time()))
+                    .flatMap(hold -> hold.namespace().stream())
+                    .collect(Collectors.toSet());
+            comparison
+                    .since(before, List.of())
+                    .ifPresent(losses -> losses.forEach((namespace, loss) -> {
+                        if (!noticed.contains(namespace)) {
+                            open(namespace, loss, before, routine);
+                        }
+                    }));
+        });
     }
 
     private void endIfBack(Backup held, List<Hold> its) {
@@ -64,7 +103,7 @@ public final class DeletionHolds {
                             .filter(hold -> hold.namespace()
                                     .filter(name -> !losses.containsKey(name))
                                     .isPresent())
-                            .forEach(hold -> holds.close(hold.subject(), hold.reason())));
+                            .forEach(holds::close));
         }
     }
 
@@ -75,10 +114,12 @@ public final class DeletionHolds {
                 && holds.find(subject, HoldReason.NAMESPACE_DELETED).isPresent();
         if (!isKnown && routine.stream().noneMatch(glob -> glob.matches(namespace))) {
             long bytes = earlier.manifest(before).map(BackupManifest::bytes).orElse(0L);
-            holds.open(
+            // The backup that an earlier deletion holds lacks what was created since.
+            holds.add(
                     subject,
                     loss == DeletedObjects.Loss.NAMESPACE ? HoldReason.NAMESPACE_DELETED : HoldReason.OBJECTS_DELETED,
-                    Optional.of(Hold.Copy.in(before, bytes)));
+                    Hold.Copy.in(before, bytes),
+                    MAX_HOLDS_OF_A_NAMESPACE);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The holds that a new backup takes over from the one before it, and changes. A subject has at most one hold for each reason. */
+/** The holds that a new backup takes over from the one before it, and changes. Unless it is {@link #add added}, a hold is the only one with its subject and reason. */
 public final class OpenHolds {
 
     private final List<Hold> holds = new ArrayList<>();
@@ -50,6 +50,19 @@ public final class OpenHolds {
         }
     }
 
+    /** Opens a further hold, unless one has this copy. If there are {@code limit} for this reason already, it replaces the newest. */
+    void add(String subject, HoldReason reason, Hold.Copy copy, int limit) {
+        List<Hold> same = holds.stream()
+                .filter(hold -> hold.subject().equals(subject) && hold.reason() == reason)
+                .toList();
+        if (same.stream()
+                .flatMap(hold -> hold.copy().stream())
+                .noneMatch(held -> held.time().equals(copy.time()))) {
+            same.stream().skip(limit - 1L).forEach(this::close);
+            holds.add(new Hold(subject, reason, now, Optional.of(copy)));
+        }
+    }
+
     /** Opens a hold in place of an older one with the same reason, so that churn holds one copy at most. */
     public void renew(String subject, HoldReason reason, Hold.Copy copy) {
         close(subject, reason);
@@ -69,6 +82,13 @@ public final class OpenHolds {
                 open(subject, reason, held);
             }
         }
+    }
+
+    /** Its start is not compared, because that of a clock that was ahead has been corrected. */
+    void close(Hold one) {
+        holds.removeIf(hold -> hold.subject().equals(one.subject())
+                && hold.reason() == one.reason()
+                && hold.copy().equals(one.copy()));
     }
 
     void close(String subject) {

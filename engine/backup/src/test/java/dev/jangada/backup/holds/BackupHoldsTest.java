@@ -44,7 +44,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nights of backups and retention, with the documents of the backups in memory. */
 final class BackupHoldsTest {
@@ -477,5 +481,53 @@ final class BackupHoldsTest {
 
         assertThat(open()).containsExactly("namespace:shop namespace-deleted 1");
         assertThat(stored()).containsExactly(1L, 11L, 12L);
+    }
+
+    /** A loss in the namespace shop follows the backups of these nights. */
+    private void deleteAfter(Long... nights) {
+        comparison = (before, _) -> Optional.of(new TreeMap<>(
+                Stream.of(nights).anyMatch(night -> number(before) <= night && night < today)
+                        ? Map.of("shop", DeletedObjects.Loss.OBJECTS)
+                        : Map.of()));
+    }
+
+    @Test
+    void aFurtherDeletionInANamespaceHoldsItsOwnBackup() {
+        policy = TWO_DAYS;
+        deleteAfter(1L, 12L);
+        nights(15);
+        assertThat(stored()).containsExactly(1L, 12L, 13L, 14L);
+
+        nights(10);
+        assertThat(open()).containsExactly("namespace:shop objects-deleted 12");
+        assertThat(stored()).containsExactly(12L, 23L, 24L);
+    }
+
+    @Test
+    void aNamespaceThatLosesObjectsEveryNightHoldsThreeBackups() {
+        policy = TWO_DAYS;
+        deleteAfter(LongStream.range(0, 10).boxed().toArray(Long[]::new));
+        nights(10);
+
+        assertThat(open()).map(hold -> hold.replaceFirst(".* ", "")).containsExactly("0", "1", "8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletionDuringAGapIsHeldOnce(boolean isHidden) {
+        policy = TWO_DAYS;
+        nights(2);
+        gaps = List.of(
+                new Gap("persistentvolumeclaims", new Problem(ExitCode.FAILED, BackupMessage.RECORDED, "timeout")));
+        deleteAfter(1L);
+        DeletionHolds.Comparison withoutGap = comparison;
+        comparison = isHidden ? (_, _) -> Optional.of(new TreeMap<>()) : withoutGap;
+        nights(1);
+        gaps = List.of();
+        comparison = withoutGap;
+        nights(5);
+
+        assertThat(open()).containsExactly("namespace:shop objects-deleted 1");
+        assertThat(stored()).containsExactly(1L, 6L, 7L);
     }
 }
