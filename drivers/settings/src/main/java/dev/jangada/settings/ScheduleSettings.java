@@ -64,11 +64,13 @@ public record ScheduleSettings(
     }
 
     private Duration permitted(Optional<Duration> untilNextRun) {
+        // A short random delay fits into the grace.
         Duration delay = randomDelay.compareTo(GRACE.dividedBy(2)) > 0 ? randomDelay : Duration.ZERO;
         return untilNextRun
-                .map(interval -> interval.plus(GRACE).plus(delay))
+                .map(interval -> interval.plus(GRACE))
                 .filter(age -> age.compareTo(DAILY_MAX_AGE) > 0)
-                .orElse(DAILY_MAX_AGE);
+                .orElse(DAILY_MAX_AGE)
+                .plus(delay);
     }
 
     /** Whether a run starts in a period. A calendar that cannot be read counts as daily. */

@@ -52,4 +52,9 @@ public record VolumeSettings(
         excludePaths = List.copyOf(excludePaths);
         allowHostPaths = List.copyOf(allowHostPaths);
     }
+
+    /** Whether scheduled runs back up volumes. */
+    public boolean isScheduled() {
+        return enabled && every.every().isPresent();
+    }
 }

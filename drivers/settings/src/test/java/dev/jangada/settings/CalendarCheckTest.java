@@ -107,6 +107,7 @@ class CalendarCheckTest {
             calendar: hourly                        | 26  |
             calendar: Mon..Fri 04:30                | 74  |
             calendar: weekly, randomDelay: 6h       | 176 |
+            calendar: daily, randomDelay: 6h        | 32  |
             calendar: monthly                       | 746 |
             calendar: Mon..Fri 04:30, maxAge: 74h   | 74  |
             calendar: hourly, maxAge: 2h            | 2   |
