@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Writes new addresses into the ConfigMaps from which kubeadm, joining nodes and kube-proxy learn them.
  *
  * @param replace replaces the old addresses in a text
- * @param mark names that change. A ConfigMap that has it is annotated with it, because a second attempt would undo a swap
+ * @param mark identifies the replacement. Updated ConfigMaps are annotated with it and then skipped, because a second attempt would undo a swap
  */
 public record AddressConfigMaps(UnaryOperator<String> replace, String mark) {
 

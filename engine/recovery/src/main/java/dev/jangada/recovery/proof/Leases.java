@@ -25,7 +25,8 @@ public record Leases(MemberConnection member) {
     private static final String PREFIX = "/registry/leases/";
     private static final String CONTROLLERS = PREFIX + "kube-system/";
     private static final String NODES = PREFIX + "kube-node-lease/";
-    private static final Set<String> NAMES = Set.of("kube-controller-manager", "kube-scheduler");
+    private static final Set<String> NAMES =
+            Set.of(ControlPlaneSettings.CONTROLLER_MANAGER, ControlPlaneSettings.SCHEDULER);
 
     private static final Duration RENEWAL_TIMEOUT = Duration.ofMinutes(3);
 

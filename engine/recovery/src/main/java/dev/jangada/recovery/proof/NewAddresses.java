@@ -45,20 +45,30 @@ public record NewAddresses(Map<String, String> moved, Waiting waiting) {
         AddressConfigMaps.publishedEndpoint(server)
                 .ifPresent(before ->
                         installed.filter(now -> !now.equals(before)).ifPresent(now -> endpoints.put(before, now)));
-        String changes = Stream.concat(endpoints.entrySet().stream(), new TreeMap<>(moved).entrySet().stream())
-                .map(change -> change.getKey() + " → " + change.getValue())
-                .collect(Collectors.joining(", "));
+        String changes = describe(endpoints, moved);
         if (changes.isEmpty()) {
             return Optional.empty();
         }
+
         // The backup has the ConfigMaps as they were.
-        List<String> left =
-                new AddressConfigMaps(text -> replace(text, endpoints, moved), changes).update(server, (_, _) -> {});
+        List<String> left = configMaps(endpoints, moved).update(server, (_, _) -> {});
         return Optional.of(
                 left.isEmpty()
                         ? Check.ok(Subject.ADDRESSES, ProofMessage.ADDRESSES_UPDATED, changes)
                         : Check.unknown(
                                 Subject.ADDRESSES, ProofMessage.ADDRESSES_LEFT, changes, String.join(", ", left)));
+    }
+
+    /** A later attempt needs the same mark, but no longer finds the old endpoint once cluster-info is updated. */
+    static AddressConfigMaps configMaps(Map<String, String> endpoints, Map<String, String> moved) {
+        return new AddressConfigMaps(
+                text -> replace(text, endpoints, moved), describe(moved.isEmpty() ? endpoints : Map.of(), moved));
+    }
+
+    private static String describe(Map<String, String> endpoints, Map<String, String> moved) {
+        return Stream.concat(endpoints.entrySet().stream(), new TreeMap<>(moved).entrySet().stream())
+                .map(change -> change.getKey() + " → " + change.getValue())
+                .collect(Collectors.joining(", "));
     }
 
     /** The addresses of the hosts come first, so that none is replaced twice. */

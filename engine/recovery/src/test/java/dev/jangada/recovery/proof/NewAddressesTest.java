@@ -2,6 +2,8 @@ package dev.jangada.recovery.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.Json;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -23,5 +25,19 @@ final class NewAddressesTest {
                         Map.of("10.0.0.1:6443", "10.0.0.2:6443"),
                         Map.of("10.0.0.1", "10.0.0.2", "10.0.0.2", "10.0.0.1")))
                 .isEqualTo("server: https://10.0.0.2:6443\ncertSANs: [10.0.0.2, 10.0.0.1]");
+    }
+
+    @Test
+    void anAttemptThatNoLongerFindsTheOldEndpointDoesNotUndoASwap() {
+        Map<String, String> swapped = Map.of("10.0.0.1", "10.0.0.2", "10.0.0.2", "10.0.0.1");
+        ObjectNode before = Json.object();
+        before.putObject("data").put("kubeconfig", "server: https://10.0.0.1:6443");
+
+        ObjectNode after = NewAddresses.configMaps(Map.of("10.0.0.1:6443", "10.0.0.2:6443"), swapped)
+                .patch(before)
+                .orElseThrow();
+
+        assertThat(after.at("/data/kubeconfig").asText()).isEqualTo("server: https://10.0.0.2:6443");
+        assertThat(NewAddresses.configMaps(Map.of(), swapped).patch(after)).isEmpty();
     }
 }
