@@ -3,6 +3,7 @@ package dev.jangada.cli;
 import static dev.jangada.cli.CliResult.jangada;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.CommandTree;
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.terminal.Input;
@@ -302,5 +303,16 @@ class HelpTest {
             properties.load(new InputStreamReader(in, StandardCharsets.UTF_8));
         }
         return properties;
+    }
+
+    @Test
+    void aProposedCommandGetsTheRepositoryOnlyIfItHasThatOption() {
+        assertThat(commands()
+                        .filter(command -> command.getSubcommands().isEmpty())
+                        .map(CommandLine::getCommandSpec)
+                        .filter(command -> RepositoryAccessOptions.isPartOf(command.qualifiedName())
+                                == (command.findOption("--repository") == null))
+                        .map(command -> command.qualifiedName()))
+                .isEmpty();
     }
 }

@@ -41,7 +41,7 @@ public record PackagedProgram(Path lib, List<String> jars) {
     /** Cheap keys and a long timeout, as the root pom gives them to the JVM of the tests. */
     static final String WEAK_KEYS = inherited(ScryptCost.WEAK_KEYS);
 
-    static final String LONG_TIMEOUT = inherited(TimeoutOption.DEFAULT_SECONDS);
+    static final String LONG_TIMEOUT = inherited(TimeoutOption.DEFAULT_SECONDS_PROPERTY);
 
     private static final List<String> OPTIONS = List.of(
             C1_ONLY,

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the nested repository of an open repository open, and answers for its key and its record. Thread-safe. */
+/** Keeps the nested repository of an open repository open, and gives access to its key and its record of snapshots. Thread-safe. */
 public final class NestedRepository {
 
     /** A process that runs for long looks this often whether another one has moved the volume data. */

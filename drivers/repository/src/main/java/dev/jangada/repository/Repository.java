@@ -64,8 +64,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Repository implements AutoCloseable {
 
-    /** The tag of the snapshots in this repository that record what was stored in the {@link #nested} one. */
-    public static final String NESTED_RECORD_TAG = "jangada-volume-run";
+    /** The tag of the snapshots in this repository that list what a run has stored in the {@link #nested} one. */
+    public static final String VOLUME_RUN_TAG = "jangada-volume-run";
 
     private final Backend direct;
     private final Backend cached;
@@ -138,7 +138,7 @@ public final class Repository implements AutoCloseable {
                 .<Backend>map(directory -> new CachingBackend(
                         direct, directory.resolve(opening.configuration().id())))
                 .orElse(direct);
-        this.nesting = new Nesting(direct, opening, this::hasRecordOfNested);
+        this.nesting = new Nesting(direct, opening, this::hasVolumeRun);
         this.nested = new NestedRepository(this, nesting);
         this.keys = new Keys(direct, nesting, opening, options);
         this.index = new LazyIndex(files());
@@ -347,7 +347,7 @@ public final class Repository implements AutoCloseable {
      * Returns the second repository in a subdirectory, which has its own index and locks. It is closed
      * with this one, and its passphrases are managed by {@link #keys} of this one.
      *
-     * @return empty if it has not been created, or if access is denied and no snapshot has {@link #NESTED_RECORD_TAG}
+     * @return empty if it has not been created, or if access is denied and no snapshot has {@link #VOLUME_RUN_TAG}
      */
     public Optional<Repository> nested() {
         return nested.find();
@@ -399,7 +399,6 @@ public final class Repository implements AutoCloseable {
     /**
      * Writes vanished or damaged snapshots again from the {@link #record}, if their data is complete. Takes a shared lock.
      *
-     *
      * @return the old IDs of those that were put back; a damaged file stays until it is forgotten
      */
     public Set<Id> putBack(Set<Id> snapshots) {
@@ -407,9 +406,9 @@ public final class Repository implements AutoCloseable {
         return maintenance.putBack(snapshots, damageLog.read(scope).damage().packs()::contains);
     }
 
-    private boolean hasRecordOfNested() {
+    private boolean hasVolumeRun() {
         return snapshots().all((_, _) -> {}).values().stream()
-                .anyMatch(snapshot -> snapshot.tags().contains(NESTED_RECORD_TAG));
+                .anyMatch(snapshot -> snapshot.tags().contains(VOLUME_RUN_TAG));
     }
 
     /**
@@ -505,7 +504,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
     public SigningKey statusKey() {
-        return unlocked.key().derive("jangada status");
+        return StatusFile.keyOf(unlocked.key());
     }
 
     /** Returns the content of a file in {@code status/}; empty if it is missing or not authentic. */

@@ -34,7 +34,8 @@ record SharedKeyStorage(Backend outer, Backend backend, UnlockedRepository unloc
         if (keys.isEmpty() && snapshots.isEmpty()) {
             return State.ABSENT;
         }
-        // One listing that omits the notice must not send backups to the former directory. Its twin shows that.
+        // One listing that omits the notice must not send backups to the former directory. If the notice is among the
+        // locks, the snapshots are listed again.
         if (list(FileKind.LOCK).contains(notice().id())
                 && list(FileKind.SNAPSHOT).contains(notice().id())) {
             return State.MOVED;

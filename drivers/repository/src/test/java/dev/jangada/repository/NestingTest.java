@@ -98,7 +98,7 @@ class NestingTest {
             assertThatThrownBy(outer::createNested).satisfies(hasProblem(RepositoryMessage.S3_DENIED, "volumes"));
 
             try (var writer = outer.write(Optional.empty())) {
-                writer.finish(Play.snapshot(Repository.NESTED_RECORD_TAG));
+                writer.finish(Play.snapshot(Repository.VOLUME_RUN_TAG));
             }
             assertThatThrownBy(outer::nested).satisfies(hasProblem(RepositoryMessage.S3_DENIED, "volumes"));
         }

@@ -29,7 +29,9 @@ public final class RepositoryAccessOptions {
 
     /** The commands that have no options for a repository. */
     private static final Pattern WITHOUT_REPOSITORY =
-            Pattern.compile("jangada (schedule (?!run)|(hosts|restore) list|notify |recover status)");
+            Pattern.compile("jangada (demo|completion|notify |serve add-|schedule (?!run)|config (check|schema)"
+                    + "|(hosts|certificates) list|restore (list|start|remove)|recover status|volumes (plan|rebind)"
+                    + "|etcd (?!restore|defrag)|cluster (?!upgrade|reset|remove-node))");
 
     private static final String PASSWORD_FILE = "--password-file";
     private static final String PASSWORD_COMMAND = "--password-command";
@@ -66,6 +68,11 @@ public final class RepositoryAccessOptions {
 
     private Duration defaultLockWait = Duration.ZERO;
     private @Nullable Cluster cluster;
+
+    /** Whether a command, which begins with {@code jangada}, has these options. */
+    public static boolean isPartOf(String command) {
+        return !WITHOUT_REPOSITORY.matcher(command).lookingAt();
+    }
 
     /** Sets how long to wait for a locked repository without {@code --retry-lock}; before the repository is opened. */
     public void waitForLocks(Duration limit) {
@@ -129,10 +136,9 @@ public final class RepositoryAccessOptions {
         return jangada.globals().followUp(words(jangada, command, arguments()));
     }
 
-    /** A copy gets its holds from the first repository, so that is where they are accepted. */
+    /** A command with the repository options that it takes. {@code --accept} gets the first repository, because a copy has its holds from there. */
     private String[] words(Jangada jangada, String[] command, List<String> options) {
-        Stream<String> repository =
-                WITHOUT_REPOSITORY.matcher(String.join(" ", command)).lookingAt() ? Stream.empty() : options.stream();
+        Stream<String> repository = isPartOf(String.join(" ", command)) ? options.stream() : Stream.empty();
         if (List.of(command).contains("--accept")
                 && cluster(jangada).repository().copy().isPresent()) {
             RepositoryOpener first = cluster(jangada).repository().forFirst();

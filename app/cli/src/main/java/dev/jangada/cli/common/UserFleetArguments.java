@@ -44,7 +44,7 @@ final class UserFleetArguments {
 
     private static final List<String> VARIABLES_OF_A_CLUSTER = List.of("JANGADA_REPOSITORY", "ETCDCTL_ENDPOINTS");
 
-    /** The codes of the errors of commands that lack settings. */
+    /** The errors of commands that lack settings. */
     private static final Set<Message> NEEDS_SETTINGS = Set.of(
             CommandMessage.NO_SETTINGS,
             CommandMessage.NO_CLUSTER_NAME,

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The etcd file that a command reads, and the options that say how to open it. */
 final class EtcdFileOption {
 
-    /** Codes of remarks that are normal for a member's data, and so no warning. */
+    /** The remarks that are normal for a member's data, and so no warning. */
     private static final Set<Message> USUAL = Set.of(EtcdFileMessage.LOG_APPLIED, EtcdFileMessage.NO_CHECKSUM);
 
     @Parameters(index = "0", paramLabel = "FILE", descriptionKey = "etcd.file")

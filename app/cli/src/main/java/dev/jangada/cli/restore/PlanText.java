@@ -202,7 +202,7 @@ final class PlanText {
         return showAll || terminal.isVerbose();
     }
 
-    /** Whether a note names the restore that this one undoes or starts. */
+    /** Whether a note names the restore that this one undoes or starts, or the backup that overwrites a volume. */
     private static boolean isOrigin(Reason note) {
         return note.message() == RestoreMessage.UNDOES
                 || note.message() == RestoreMessage.STARTS

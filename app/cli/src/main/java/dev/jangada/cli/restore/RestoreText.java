@@ -33,7 +33,7 @@ final class RestoreText implements RestoreOutput {
     private final Terminal terminal;
     private final FollowUpCommand followUp;
     private final boolean showAll;
-    private Optional<String> undoneBy = Optional.empty();
+
     private boolean hasSkippedChanges;
 
     /**
@@ -87,10 +87,10 @@ final class RestoreText implements RestoreOutput {
 
     /** Prints the report of an earlier restore. */
     void printEarlier(RestoreReport report, ReadinessResult readiness, Optional<String> undo) {
-        undoneBy = undo;
+
         if (undo.isPresent()) {
             // Its consequences and next steps no longer apply.
-            printResult(report, Optional.empty());
+            printResult(report, Optional.empty(), undo);
         } else {
             print(report, Optional.empty(), readiness);
         }
@@ -103,7 +103,7 @@ final class RestoreText implements RestoreOutput {
      */
     void print(RestoreReport report, Optional<Effort> effort, ReadinessResult readiness) {
         PlanHeader header = report.plan().header();
-        printResult(report, effort);
+        printResult(report, effort, Optional.empty());
         if (!report.failures().isEmpty()) {
             terminal.say(RestoreCommandMessage.RESTORE_FAILURES);
             listed(failures(terminal, report.failures(), showAll));
@@ -141,7 +141,7 @@ final class RestoreText implements RestoreOutput {
                 .anyMatch(outcome -> report.count(outcome) > 0);
     }
 
-    private void printResult(RestoreReport report, Optional<Effort> effort) {
+    private void printResult(RestoreReport report, Optional<Effort> effort, Optional<String> undoneBy) {
         String counts = terminal.text(
                 RestoreCommandMessage.RESTORE_COUNTS,
                 report.count(Outcome.CREATED),

@@ -21,6 +21,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,20 +152,14 @@ public final class SetupCommand implements Callable<Integer> {
         databases.notes().forEach(note -> PlanText.note(terminal, note));
         if (!dryRun.isOn()) {
             terminal.line("");
-            Confirmation.require(jangada, SetupCommandMessage.ASK_CONFIRM);
+            Confirmation.require(jangada, SetupCommandMessage.ASK_DATABASES);
             databases.write();
-            terminal.say(
-                    SetupCommandMessage.DATABASES_DONE,
-                    jangada.globals()
-                            .cluster()
-                            .hints()
-                            .command(
-                                    "jangada",
-                                    "backup",
-                                    "create",
-                                    "--volumes",
-                                    "--config",
-                                    databases.file().toString()));
+            var words = new ArrayList<>(List.of("jangada", "backup", "create", "--volumes"));
+            // followUp repeats --config and --fleet.
+            if (jangada.globals().config().isEmpty()) {
+                words.addAll(List.of("--config", databases.file().toString()));
+            }
+            terminal.say(SetupCommandMessage.DATABASES_DONE, jangada.globals().followUp(words.toArray(String[]::new)));
         }
     }
 

@@ -68,6 +68,7 @@ enum SetupCommandMessage implements Message {
     ASK_MOVED,
     ASK_ADDRESS,
     DATABASES_PLAN,
+    ASK_DATABASES,
     DATABASES_DONE,
     VERDICT_DONE,
     VERDICT_PARTIAL,

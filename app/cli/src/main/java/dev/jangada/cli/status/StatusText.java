@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A status as text: the overall status, the causes and findings, and then the facts. */
-public final class StatusText {
+final class StatusText {
 
     private static final int MAX_WORKLOADS = 20;
     private final Terminal terminal;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 public final class TimeoutOption {
 
     /** The system property with which tests replace the default, because a machine that runs them is busy. */
-    public static final String DEFAULT_SECONDS = "jangada.test.statusTimeout";
+    public static final String DEFAULT_SECONDS_PROPERTY = "jangada.test.statusTimeout";
 
     @Option(names = "--timeout", paramLabel = "DURATION", descriptionKey = "status.timeout")
     @Nullable
@@ -25,7 +25,7 @@ public final class TimeoutOption {
      */
     public Duration limit() {
         if (timeout == null) {
-            return Duration.ofSeconds(Long.getLong(DEFAULT_SECONDS, StatusRequest.DEFAULT_LIMIT.toSeconds()));
+            return Duration.ofSeconds(Long.getLong(DEFAULT_SECONDS_PROPERTY, StatusRequest.DEFAULT_LIMIT.toSeconds()));
         }
         Duration limit = DurationText.parse("--timeout", timeout);
         if (limit.isZero() || limit.compareTo(Duration.ofHours(1)) > 0) {

@@ -183,7 +183,8 @@ final class DatabasesTest {
         lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause=false");
         try {
             Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^drill:.*\n( +.*\n)*", ""));
-            trial.succeeds("setup", "--protect-databases", "--yes");
+            assertThat(trial.succeeds("setup", "--protect-databases", "--yes", "--config=" + settings))
+                    .containsOnlyOnce("--config");
             assertThat(settings)
                     .content()
                     .contains("pause: true", "databaseCommands: true")
@@ -388,14 +389,15 @@ final class DatabasesTest {
                 "setsid sh -c 'touch /data/app.db; while [ -e /data/app.db ]; do date >>/data/app.db-wal; sleep 0.02; done' </dev/null >/dev/null 2>&1 &");
         volumes(
                 SLOW
-                        + ", databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/*-postgres-0, bank/data-mo*, bank/data-v*, bank/data-s*]");
-
+                        + ", pause: true, databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/*-postgres-0, bank/data-mo*, bank/data-v*, bank/data-s*]");
+        lab.kubectl("annotate", "pod", "mariadb-0", "-n", BANK, "jangada.dev/pause=false");
         Map<String, JsonNode> stored = backup();
+        lab.kubectl("annotate", "pod", "mariadb-0", "-n", BANK, "jangada.dev/pause-");
 
         lab.exec(BANK, "mariadb-0", "rm /data/app.db");
         assertThat(stored).containsOnlyKeys("data-mariadb-0", "mariadb-0.pod");
         assertThat(field(stored, "unprotected")).containsExactlyInAnyOrder("true", "false");
-        assertThat(stored.toString()).contains("may be from different times");
+        assertThat(stored.toString()).contains("may be from different times", "jangada.dev/pause");
 
         // The client of the transfers is root, which may write to a replica.
         sql.accept("SET GLOBAL read_only = 1");
@@ -427,5 +429,39 @@ final class DatabasesTest {
 
         assertThat(Bank.SQLITE.check(lab, "part")).isPositive();
         delete("part");
+    }
+
+    @Test
+    @Order(9)
+    void aDumpDoesNotProtectASecondServerInItsPod() throws IOException {
+        String container = """
+                {name: %1$s, image: "lab.test/databases:1", imagePullPolicy: Never,
+                      command: [sh, -c, "mkdir /sockets; echo secret >/tmp/password; (while sleep 0.05; do touch -c /data/db/ibdata1; done) & exec bank serve"],
+                      env: [{name: DATABASE, value: mariadb}, {name: MARIADB_ROOT_PASSWORD_FILE, value: /tmp/password}, {name: MYSQL_UNIX_PORT, value: /sockets/mariadb.sock}],
+                      startupProbe: {exec: {command: [bank, ping]}, periodSeconds: 2, timeoutSeconds: 20, failureThreshold: 60},
+                      volumeMounts: [{name: %1$s, mountPath: /data}]}""";
+        lab.apply("two", """
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                ---
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: b}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: two}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers:
+                    - %s
+                    - %s
+                  volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: {claimName: b}}]
+                """.formatted(container.formatted("a"), container.formatted("b")));
+        lab.awaitReady("two", "two");
+        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [two]");
+
+        Map<String, JsonNode> stored = backup();
+
+        lab.deleteNamespace("two");
+        assertThat(stored).containsOnlyKeys("a", "b", "two.pod");
+        assertThat(field(stored, "unprotected")).containsExactlyInAnyOrder("true", "false", "false");
     }
 }

@@ -104,6 +104,7 @@ final class WorkloadDrillTest {
                     pod,
                     "bank transfer & while [ ! -e /tmp/transferring ] && kill -0 $!; do sleep 1; done; kill $!");
         }
+        lab.exec(SHOP, "mariadb-0", "/opt/sqlite/sqlite3 /data/side.db 'CREATE TABLE side AS VALUES (1), (2)'");
         Stream.of("wiki-0", "notes-1", "agent-0").forEach(pod -> lab.awaitReady(SHOP, pod));
         backups = BackupFixture.onDirectory(folder, lab.cluster().kubeconfig());
         trial = new VolumeTrial(lab, SHOP, backups);
@@ -259,6 +260,7 @@ final class WorkloadDrillTest {
                         "MongoDB has 20,0",
                         "SQLite wiki/pages has 1,234 rows in 1 table, and passed integrity_check.",
                         "SQLite notes.db has 3 rows",
+                        "SQLite side.db has 2 rows",
                         "did not come from a registry: lab.test/databases:1",
                         "a Pod with hostNetwork cannot be isolated");
         assertThat(night.out() + night.err()).contains("reached: [], token: [], projected: [" + Bank.PASSWORD + "]");

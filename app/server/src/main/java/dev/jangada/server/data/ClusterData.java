@@ -15,6 +15,7 @@ import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.operations.incident.Incidents;
 import dev.jangada.operations.procedure.ProcedureFinder;
+import dev.jangada.operations.schedule.PauseSchedule;
 import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
@@ -364,8 +365,13 @@ public final class ClusterData implements AutoCloseable {
         return volumes;
     }
 
+    /** How old the newest backup may be, with the pause that this machine knows of. */
+    public AgeLimit maxAge() {
+        return new PauseSchedule(cluster().withName(Optional.of(name))).maxAge();
+    }
+
     private VolumeInventory readVolumes() {
-        AgeLimit limit = VolumeInventory.maxAge(settings());
+        AgeLimit limit = VolumeInventory.maxAge(settings(), maxAge());
         return VolumeInventory.read(
                 listing(), name, this::openCluster, time -> time.isBefore(recently(limit.of(time))));
     }

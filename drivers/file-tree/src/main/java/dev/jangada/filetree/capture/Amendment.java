@@ -32,11 +32,11 @@ public sealed interface Amendment {
 
         /** Passes on the entries of the amended tree, in no order. */
         void merge(Entries now, Entries before, SnapshotWriter writer, Consumer<Entry> merged) {
-            List<TreePath> wanted = paths.stream().map(Reread::treePath).toList();
+            List<TreePath> wanted = paths.stream().map(TreePath::of).toList();
             Predicate<Entry> isWanted = entry -> wanted.stream()
                     .anyMatch(path -> entry.path().equals(path) || entry.path().isBelow(path));
             Map<TreePath, String> files = added.entrySet().stream()
-                    .collect(Collectors.toMap(file -> treePath(file.getKey()), Map.Entry::getValue));
+                    .collect(Collectors.toMap(file -> TreePath.of(file.getKey()), Map.Entry::getValue));
             Consumer<Entry> keep = entry -> {
                 if (!files.containsKey(entry.path())) {
                     merged.accept(entry);
@@ -60,10 +60,6 @@ public sealed interface Amendment {
                     directory.permissions() & 0660, time, time, time, directory.uid(), directory.gid(), "", "");
             return Entry.stored(
                     path, Node.file(path.nodeName(), attributes, bytes.length, List.of(writer.saveData(bytes))));
-        }
-
-        private static TreePath treePath(String path) {
-            return TreePath.ofLatin1(new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
         }
     }
 }

@@ -17,6 +17,11 @@ public record TreePath(String key) implements Comparable<TreePath> {
     /** Linux's PATH_MAX, less {@code ./}, a final slash and the terminator. */
     private static final int MAX_BYTES = 4092;
 
+    /** Converts a path with slashes, whose names are in UTF-8 on the host. */
+    public static TreePath of(String path) {
+        return ofLatin1(new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    }
+
     /** Converts a path with slashes, given with one char for each byte. A leading {@code ./} and a final slash are ignored. */
     public static TreePath ofLatin1(String path) {
         String trimmed = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;

@@ -150,14 +150,13 @@ public final class Pause implements AutoCloseable {
                     failure = Optional.of(
                             switch (event[1]) {
                                 case "99" -> problem(TreeMessage.PAUSE_OTHER_WRITER);
-                                case "137" -> problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
+                                case "137" -> endedEarly();
                                 default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(event[2].strip()));
                             });
                 case "thawed" -> {
                     length = Duration.ofMillis(Long.parseLong(event[2].strip()));
                     if (failure.isPresent() || !event[1].equals("whole")) {
-                        throw failure.orElseGet(
-                                () -> problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0));
+                        throw failure.orElseGet(this::endedEarly);
                     }
                     return staged;
                 }
@@ -189,7 +188,7 @@ public final class Pause implements AutoCloseable {
                 try {
                     return fromHost.take(budget.multipliedBy(2).plus(Command.USUAL_LIMIT));
                 } catch (TimeoutException e) {
-                    throw problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
+                    throw endedEarly();
                 }
             }
         };
@@ -224,6 +223,10 @@ public final class Pause implements AutoCloseable {
             case "tool" -> problem(TreeMessage.PAUSE_TOOL_MISSING, CommandResult.printable(detail));
             default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(detail));
         };
+    }
+
+    private Problem endedEarly() {
+        return problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
     }
 
     private Problem problem(TreeMessage message, Object... more) {

@@ -12,7 +12,6 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -101,8 +100,7 @@ public final class RemoteDirectory {
                 found.group("safe").equals("yes"),
                 mounts.stream()
                         .filter(mount -> mount.startsWith(prefix) && !mount.equals(path))
-                        .map(mount -> mount.substring(prefix.length()).getBytes(StandardCharsets.UTF_8))
-                        .map(bytes -> TreePath.ofLatin1(new String(bytes, StandardCharsets.ISO_8859_1)))
+                        .map(mount -> TreePath.of(mount.substring(prefix.length())))
                         .filter(mount -> !directory.excluded().covers(mount))
                         .distinct()
                         .toList(),

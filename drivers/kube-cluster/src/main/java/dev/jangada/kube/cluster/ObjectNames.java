@@ -24,7 +24,7 @@ public final class ObjectNames {
 
     private static final int PAGE_SIZE = 500;
 
-    /** Later pages may be read from etcd, with whole objects, so few are best. */
+    /** Large, because the server may read whole objects from etcd for every page after the first. */
     private static final int STREAMED_PAGE_SIZE = 10_000;
 
     private ObjectNames() {}

@@ -15,7 +15,7 @@ final class PageSize {
     static final int TARGET = 4 << 20;
 
     private static final Pattern MINOR = Pattern.compile("^v1\\.(\\d{1,4})");
-    private static final int FIRST_THAT_MINOR = 34;
+    private static final int FIRST_STREAMING_MINOR = 34;
 
     private static final int FIRST = 200;
     /** The largest first page if only some objects are wanted, as in kubectl. */
@@ -57,7 +57,7 @@ final class PageSize {
                 && kubernetes
                         .map(MINOR::matcher)
                         .filter(Matcher::find)
-                        .map(version -> Integer.parseInt(version.group(1)) >= FIRST_THAT_MINOR)
+                        .map(version -> Integer.parseInt(version.group(1)) >= FIRST_STREAMING_MINOR)
                         .orElse(false);
     }
 

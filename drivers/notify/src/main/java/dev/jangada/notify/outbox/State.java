@@ -51,7 +51,7 @@ final class State {
             this.code = code;
         }
 
-        /** Released versions store no role, because they notify every problem. */
+        /** A problem without a stored role is notified. */
         static Role of(String code) {
             return Stream.of(values())
                     .filter(role -> role.code.equals(code))

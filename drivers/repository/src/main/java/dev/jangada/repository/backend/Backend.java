@@ -130,7 +130,7 @@ public interface Backend extends AutoCloseable {
 
     /**
      * Makes every listing twice until the result is closed, also in nested storages, and uses both answers. Work that deletes what it has not
-     * seen does this, so that one wrong listing is harmless. Only a {@link RetryingBackend} can.
+     * seen does this, so that one wrong listing is harmless. A {@link RetryingBackend} does it, so what wraps one must pass this on.
      */
     default Scope listingTwice() {
         return () -> {};

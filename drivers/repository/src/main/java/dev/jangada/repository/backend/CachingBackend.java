@@ -181,6 +181,11 @@ public final class CachingBackend implements Backend {
     }
 
     @Override
+    public Scope listingTwice() {
+        return inner.listingTwice();
+    }
+
+    @Override
     public void close() {
         inner.close();
     }

@@ -26,15 +26,15 @@ public final class RetryingBackend implements Backend {
     private final RetryPolicy policy;
 
     /** How many callers want {@link #listingTwice}; shared with the nested storages. */
-    private final AtomicInteger doubters;
+    private final AtomicInteger openScopes;
 
     /** Wraps a backend, which is closed with this one. */
     public RetryingBackend(Backend inner, RetryPolicy policy) {
         this(inner, policy, new AtomicInteger());
     }
 
-    private RetryingBackend(Backend inner, RetryPolicy policy, AtomicInteger doubters) {
-        this.doubters = doubters;
+    private RetryingBackend(Backend inner, RetryPolicy policy, AtomicInteger openScopes) {
+        this.openScopes = openScopes;
         this.inner = inner;
         this.policy = policy;
     }
@@ -98,12 +98,12 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public Scope listingTwice() {
-        doubters.incrementAndGet();
-        return doubters::decrementAndGet;
+        openScopes.incrementAndGet();
+        return openScopes::decrementAndGet;
     }
 
     private int listings() {
-        return doubters.get() > 0 ? 2 : 1;
+        return openScopes.get() > 0 ? 2 : 1;
     }
 
     @Override
@@ -189,7 +189,7 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public Backend nested(String directory) {
-        return new RetryingBackend(inner.nested(directory), policy, doubters);
+        return new RetryingBackend(inner.nested(directory), policy, openScopes);
     }
 
     @Override

@@ -71,14 +71,6 @@ public final class Checker {
      * Runs the check.
      *
      * @param read which packs to read completely
-     */
-    public CheckReport check(PackSelection read) {
-        return check(read, true, Set.of());
-    }
-
-    /**
-     * Runs the check.
-     *
      * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
      * @param recorded snapshots that are checked even if the listing omits them
      */

@@ -5,6 +5,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.Payload;
+import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.crypto.SigningKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -44,6 +45,11 @@ public final class StatusFile {
         } catch (MissingFileException none) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the key that signs the files of a repository. */
+    public static SigningKey keyOf(EncryptionKey master) {
+        return master.derive("jangada status");
     }
 
     /** Creates or replaces a file atomically. It needs no lock and no permission to delete. */

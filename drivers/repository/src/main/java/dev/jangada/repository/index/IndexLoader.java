@@ -45,7 +45,7 @@ public final class IndexLoader {
         return index;
     }
 
-    /** What such an index lacks counts as lost, and retention does not keep backups that have lost data. */
+    /** Lists the index files twice: data that the index lacks counts as lost, and retention does not keep backups that have lost data. */
     private static List<Id> list(EncryptedFiles files) {
         try (var _ = files.backend().listingTwice()) {
             return files.list(FileKind.INDEX);

@@ -39,7 +39,7 @@ public final class Locks {
     /** Clock differences above this are reported to the user. */
     private static final Duration SKEW = Duration.ofMinutes(1);
 
-    /** Codes of refusals that end without intervention. */
+    /** The refusals that end without intervention. */
     private static final Set<Message> IN_USE = Set.of(
             RepositoryMessage.LOCKED, RepositoryMessage.LOCKED_EXCLUSIVELY, RepositoryMessage.LOCKED_FROM_THE_FUTURE);
 

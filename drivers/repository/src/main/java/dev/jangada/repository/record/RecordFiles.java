@@ -200,10 +200,7 @@ public final class RecordFiles {
         if (!isAnnounced()) {
             try {
                 StatusFile.save(
-                        storage.backend(),
-                        name() + ".json",
-                        "{\"formatVersion\":1}",
-                        storage.key().derive("jangada status"));
+                        storage.backend(), name() + ".json", "{\"formatVersion\":1}", StatusFile.keyOf(storage.key()));
             } catch (Problem savedWithTheNextCheckpoint) {
                 return;
             }
@@ -218,7 +215,7 @@ public final class RecordFiles {
     synchronized void add(RecordFile file) {
         keepsLocalCopy = true;
         var listed = new HashSet<>(last().listed());
-        if (isSaved(file, listed.isEmpty())) {
+        if (trySave(file, listed.isEmpty())) {
             listed.add(file.name());
             if (file.isCheckpoint()) {
                 announce();
@@ -245,6 +242,10 @@ public final class RecordFiles {
      * storage has lost some, and the checkpoints come last.
      */
     synchronized void upload() {
+        if (!last().missing().isEmpty()) {
+            // The storage may have refused the last read, and only the user can take back the mark of a loss.
+            var _ = read();
+        }
         if (!last().missing().isEmpty() && last().files().stream().noneMatch(RecordFile::isIncomplete)) {
             add(newFile().incomplete(last().generation()));
         }
@@ -278,8 +279,8 @@ public final class RecordFiles {
         return Handle.of(kind, name.toString());
     }
 
-    /** Earlier releases worked with permissions and servers that allow only restic's directories. */
-    private boolean isSaved(RecordFile file, boolean mayBeRefused) {
+    /** Returns false after a tolerated refusal: some permissions and servers allow only restic's directories, and backups must work there. */
+    private boolean trySave(RecordFile file, boolean mayBeRefused) {
         try {
             storage.backend().save(handle(file.name()), Payload.of(file.bytes()));
             return true;

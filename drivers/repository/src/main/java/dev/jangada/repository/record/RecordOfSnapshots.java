@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class RecordOfSnapshots {
 
-    /** A machine without a state directory loads each of them in every command. */
+    /** A machine without a state directory loads each file of the record in every command. */
     private static final int MAX_FILES = 32;
 
     private final Optional<RecordFiles> record;

@@ -126,7 +126,7 @@ final class LockRenewer {
                     deleted.accept(file);
                 }
                 if (locksDeleted && kind != FileKind.RECENT) {
-                    extend(bucket, file, documents.key());
+                    lockDeleted(bucket, file, documents.key());
                 }
             } else if (!isNew) {
                 files.increment();
@@ -137,7 +137,7 @@ final class LockRenewer {
     }
 
     /** Keeps what is left of a deleted file, without counting it. */
-    private void extend(Backend bucket, FileHistory file, EncryptionKey key) {
+    private void lockDeleted(Backend bucket, FileHistory file, EncryptionKey key) {
         Versions versions = bucket.versions().orElseThrow();
         try {
             new Originals(versions).of(file, key).ifPresent(original -> lock(versions, original, bucket.location()));
@@ -254,7 +254,8 @@ final class LockRenewer {
             } catch (Problem refusal) {
                 // Another run may just have set a later date.
                 if (versions.lockOf(version).filter(this::isEnough).isEmpty()) {
-                    Instant until = extend(versions, version, governance.orElseThrow(() -> refusal), location);
+                    Instant until =
+                            extendGovernance(versions, version, governance.orElseThrow(() -> refusal), location);
                     unconverted.increment();
                     return until;
                 }
@@ -277,7 +278,7 @@ final class LockRenewer {
     }
 
     /** A governance lock that cannot be converted still protects against users who may not bypass it. Returns its end. */
-    private Instant extend(Versions versions, FileVersion version, Versions.Lock old, String location) {
+    private Instant extendGovernance(Versions versions, FileVersion version, Versions.Lock old, String location) {
         if (!old.until().isBefore(needed)) {
             return old.until();
         }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,7 +183,7 @@ class FindingReasonTest {
             }
         });
         var checker = new Checker(new EncryptedFiles(silent, files.key()), CheckProgress.NONE);
-        assertThatThrownBy(() -> checker.check(PackSelection.none()))
+        assertThatThrownBy(() -> checker.check(PackSelection.none(), true, Set.of()))
                 .isInstanceOfSatisfying(
                         Problem.class, told -> assertThat(told.exitCode()).isEqualTo(ExitCode.FAILED));
     }

@@ -207,6 +207,26 @@ class RecordOfSnapshotsTest {
         assertThat(losses("").isRecordLost()).isFalse();
     }
 
+    @Test
+    void aReadThatTheStorageHasRefusedDoesNotMarkTheRecordAsLost() {
+        on("server", this::save);
+        var isRefusing = new AtomicBoolean();
+        var expired = new FaultyBackend(new LocalBackend(storage), (what, handle) -> {
+            if (isRefusing.get()) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.READ_ONLY, handle);
+            }
+        });
+        try (Repository repository =
+                Repository.open(expired, Play.passphrase(), Play.options().withRecords(folder.resolve("server")))) {
+            isRefusing.set(true);
+            assertThatThrownBy(repository.record()::losses).isInstanceOf(Problem.class);
+            isRefusing.set(false);
+            save(repository);
+        }
+
+        assertThat(losses("")).isEqualTo(SnapshotLosses.NONE);
+    }
+
     /** The new backup must not make the repository look like one of an earlier release. */
     @ParameterizedTest
     @ValueSource(strings = {"snapshots record", "snapshots record status", "record"})
@@ -291,6 +311,20 @@ class RecordOfSnapshotsTest {
 
         try (Repository repository = Repository.open(wrong, Play.passphrase(), Play.options())) {
             assertThat(repository.check(PackSelection.all()).findings()).isEmpty();
+        }
+        assertThat(isNextEmpty).isFalse();
+    }
+
+    @Test
+    void oneEmptyListingOfTheIndexDoesNotFailACopyThroughTheCache() {
+        Id id = on("", this::save);
+        var isNextEmpty = new AtomicBoolean(true);
+        Backend wrong = listingNothing(new LocalBackend(storage), storage.toString(), FileKind.INDEX, isNextEmpty);
+
+        try (Repository from =
+                        Repository.open(wrong, Play.passphrase(), Play.options().withCache(folder.resolve("cache")));
+                Repository to = Play.init(folder.resolve("copy"))) {
+            assertThat(from.copyTo(to, List.of(id), _ -> {}).snapshots()).hasSize(1);
         }
         assertThat(isNextEmpty).isFalse();
     }

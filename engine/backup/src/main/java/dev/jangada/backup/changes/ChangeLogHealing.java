@@ -31,7 +31,7 @@ public final class ChangeLogHealing {
                 .anyMatch(timeline -> timeline.spans().size() > 1);
     }
 
-    /** Whether a snapshot belongs to a change log that has no gap, and has or has let expire the changes of that snapshot's time. */
+    /** Whether a change log no longer needs a snapshot that it has lost: it has no gap, and the changes of that time are in it or have expired. */
     public static boolean isContinued(Repository repository, Snapshot lost) {
         if (!ChangeLogCopy.isOfChangeLog(lost) || hasGap(repository, lost.host())) {
             return false;

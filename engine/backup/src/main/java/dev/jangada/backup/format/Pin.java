@@ -8,7 +8,7 @@ import java.util.Optional;
  * Keeps a backup whatever the retention rules say.
  *
  * @param until when it ends; empty if it lasts until the backup is unpinned
- * @param isExplicit whether a user has asked for the pin, and not only for a tag, which also protects it from removal by ID
+ * @param isExplicit whether it also prevents removal by ID. All pins do, except one from the creation that lasts for {@link #OF_TAGGED}
  */
 public record Pin(Optional<Instant> until, boolean isExplicit) {
     /** How long a backup is pinned if it is created with a tag. */

@@ -92,7 +92,7 @@ final class HostPaths {
     static List<String> of(HostFacts facts) {
         if (facts.rancher().isPresent()) {
             RancherInstallation rancher = facts.rancher().get();
-            return with(Stream.concat(rancher.serverFiles().stream(), rancher.optionFiles().stream()));
+            return withUsualPaths(Stream.concat(rancher.serverFiles().stream(), rancher.optionFiles().stream()));
         }
         Stream<String> settings = Stream.concat(
                 facts.etcd().stream()
@@ -111,11 +111,11 @@ final class HostPaths {
                 .filter(flag -> flag.getKey()
                         .matches("(?!log-file|encryption-provider-config|.*(ca|cert|key)-file).*-(file|config)"))
                 .map(Map.Entry::getValue);
-        return with(Stream.of(settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
+        return withUsualPaths(Stream.of(settings, configurations, certificates.map(file -> withNeighbors(file, facts)))
                 .flatMap(paths -> paths));
     }
 
-    private static List<String> with(Stream<String> others) {
+    private static List<String> withUsualPaths(Stream<String> others) {
         Stream<String> elsewhere = others.filter(
                         path -> path.startsWith("/") && !path.startsWith("/run/") && HostPath.isSafe(path))
                 .filter(path -> ALL.stream().noneMatch(known -> HostPath.isBelow(known, path)))

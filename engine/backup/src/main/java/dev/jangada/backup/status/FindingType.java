@@ -181,8 +181,8 @@ public enum FindingType {
     DATABASES_UNPROTECTED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
     NO_VOLUME_BACKUP(note(BACKUPS)),
-    /** How to end the failures that no scheduled run will resolve. */
     VOLUMES_STREAMED(note(BACKUPS)),
+    /** How to end the failures that no scheduled run will resolve. */
     MANUAL_VOLUMES_FAILED(note(BACKUPS).notifies(Topic.VOLUMES, "manual")),
     POST_HOOK_PENDING(degraded(BACKUPS).incident().notifies(Topic.VOLUMES, "hooks")),
     POST_HOOKS_UNKNOWN(degraded(BACKUPS).unknown()),

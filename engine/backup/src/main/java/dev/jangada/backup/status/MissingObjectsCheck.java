@@ -62,16 +62,23 @@ final class MissingObjectsCheck {
     private final List<MissingObjects.Earlier> earlier = new ArrayList<>();
     private final Optional<RecorderStatus> recorder;
     private final Selection selection;
-    private final Map<GroupKind, Set<NamespacedName>> liveNames = new ConcurrentHashMap<>();
+
+    /** The names in the cluster. The comparisons with held backups share them, so that each kind is listed once. */
+    private final Map<GroupKind, Set<NamespacedName>> liveNames;
 
     MissingObjectsCheck(Backup backup, Optional<RecorderStatus> recorder) {
-        this(backup, recorder, Selection.ALL);
+        this(backup, recorder, Selection.ALL, new ConcurrentHashMap<>());
     }
 
-    private MissingObjectsCheck(Backup backup, Optional<RecorderStatus> recorder, Selection selection) {
+    private MissingObjectsCheck(
+            Backup backup,
+            Optional<RecorderStatus> recorder,
+            Selection selection,
+            Map<GroupKind, Set<NamespacedName>> liveNames) {
         this.backup = backup;
         this.recorder = recorder;
         this.selection = selection;
+        this.liveNames = liveNames;
         this.isRecorded = recorder.filter(known -> known.storedUpTo().time().isAfter(backup.time()))
                 .isPresent();
     }
@@ -84,7 +91,7 @@ final class MissingObjectsCheck {
     MissingObjects run(Repository repository, BackupSource stored, Api cluster, List<Hold> holds) {
         attempt(() -> namespaces(stored, cluster.source()));
         attempt(() -> findLastGood(repository));
-        objects(stored, cluster, liveNames);
+        objects(stored, cluster);
         holds.stream()
                 .filter(hold -> hold.namespace().isPresent() && hold.copy().isPresent())
                 .sorted(Comparator.comparing(Hold::since).reversed())
@@ -110,23 +117,24 @@ final class MissingObjectsCheck {
                 .flatMap(hold -> hold.namespace().stream())
                 .map(Glob::of)
                 .toList();
-        var check = new MissingObjectsCheck(held.get(), recorder, Selection.ALL.withNamespaces(names, List.of()));
+        var check = new MissingObjectsCheck(
+                held.get(), recorder, Selection.ALL.withNamespaces(names, List.of()), liveNames);
         try (BackupSource stored = backups.open(held.get())) {
             check.namespaces(stored, cluster.source());
-            check.objects(stored, cluster, liveNames);
+            check.objects(stored, cluster);
         }
         synchronized (this) {
             earlier.add(new MissingObjects.Earlier(holds, check.result()));
         }
     }
 
-    private void objects(BackupSource stored, Api cluster, Map<GroupKind, Set<NamespacedName>> known) {
+    private void objects(BackupSource stored, Api cluster) {
         List<ResourceKind> kinds = stored.manifest().kinds().stream()
                 .filter(kind -> kind.objects() > 0)
                 .map(BackedUpKind::kind)
                 .filter(kind -> DeletedObjects.isCompared(kind) && (kind.namespaced() || selection.isAll()))
                 .toList();
-        Workers.forEach(kinds, PARALLEL_LISTS, kind -> attempt(() -> objects(stored, cluster, kind, known)));
+        Workers.forEach(kinds, PARALLEL_LISTS, kind -> attempt(() -> objects(stored, cluster, kind)));
     }
 
     /** What was found until the comparison failed or ran out of time. */
@@ -198,8 +206,7 @@ final class MissingObjectsCheck {
         }
     }
 
-    private void objects(
-            BackupSource stored, Api cluster, ResourceKind kind, Map<GroupKind, Set<NamespacedName>> known) {
+    private void objects(BackupSource stored, Api cluster, ResourceKind kind) {
         Optional<ResourceKind> served = cluster.source().kinds().find(kind.groupKind());
         if (served.isEmpty()) {
             // An API group that did not answer has not lost its objects.
@@ -209,10 +216,10 @@ final class MissingObjectsCheck {
                         throw gap.problem();
                     });
         }
-        Set<NamespacedName> live = Optional.ofNullable(known.get(kind.groupKind()))
+        Set<NamespacedName> live = Optional.ofNullable(liveNames.get(kind.groupKind()))
                 .or(() -> served.map(cluster.names()))
                 .orElse(Set.of());
-        known.put(kind.groupKind(), live);
+        liveNames.put(kind.groupKind(), live);
         var _ = stored.read(kind, selection, new ObjectSink() {
             @Override
             public boolean needs(NamespacedName name, byte[] sha256) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * What drills say about the data of workloads.
  *
- * @param all when the data of each last started
+ * @param all the workloads that drills still take
  * @param lastGood for a failed workload, the backup from which it last started, if that still exists
  * @param unchecked for a workload that scheduled drills could not start or judge, the drill that tried it last
  */

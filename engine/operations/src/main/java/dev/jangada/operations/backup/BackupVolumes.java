@@ -105,15 +105,7 @@ public final class BackupVolumes {
      * Backs up the volumes, and stores the record of the run. Every failure is part of the result, so that it cannot hide the backup.
      *
      * @param backup the backup that the volumes belong to
-     */
-    public VolumeRun run(Repository repository, Backup backup, VolumeListener listener) {
-        return run(repository, backup, Optional.empty(), listener);
-    }
-
-    /**
-     * As {@link #run(Repository, Backup, VolumeListener)}, for a caller that tries again.
-     *
-     * @param isRepeated the failures that are thrown instead, so that not every attempt stores a record
+     * @param isRepeated the failures after which the caller tries again. They are thrown instead, so that not every attempt stores a record
      */
     public VolumeRun run(Repository repository, Backup backup, VolumeListener listener, Predicate<Problem> isRepeated) {
         return run(repository, backup, Optional.empty(), listener, isRepeated);
@@ -163,9 +155,7 @@ public final class BackupVolumes {
             }
         }
         try {
-            store.runs()
-                    .add(run, settings.enabled() && settings.every().every().isPresent())
-                    .ifPresent(lock -> listener.warn(lock.localized()));
+            store.runs().add(run, settings.isScheduled()).ifPresent(lock -> listener.warn(lock.localized()));
             return run;
         } catch (Problem problem) {
             return new VolumeRun(

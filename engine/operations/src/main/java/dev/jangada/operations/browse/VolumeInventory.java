@@ -188,8 +188,7 @@ public record VolumeInventory(
     }
 
     /** How old the newest backup of a volume may be: its interval, its time limit, and the delay that the schedule allows. */
-    public static AgeLimit maxAge(Settings settings) {
-        AgeLimit ofBackups = settings.schedule()::maxAgeOf;
+    public static AgeLimit maxAge(Settings settings, AgeLimit ofBackups) {
         return ofBackups
                 .after(settings.volumes().every().every().orElse(Duration.ZERO))
                 .plus(settings.volumes().timeout());

@@ -17,12 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Compares both parts of a repository with their records of the snapshots that must exist.
- *
- * @param command writes a command that leads to the repository
- */
-public record RecordedSnapshots(Function<String[], String> command, Repository repository) {
+/** Compares both parts of a repository with their records of the snapshots that must exist. */
+public record RecordedSnapshots(Repository repository) {
 
     /** The losses of both parts. */
     public VanishedSnapshots vanished() {
@@ -37,13 +33,14 @@ public record RecordedSnapshots(Function<String[], String> command, Repository r
      * What has vanished, and what to do; empty if nothing has.
      *
      * @param volumes has the {@link #volumeLosses}, which were just determined
+     * @param command writes a command that leads to the repository
      */
-    public Optional<Problem> problem(OpenDamage volumes) {
+    public Optional<Problem> problem(OpenDamage volumes, Function<String[], String> command) {
         return vanished(repository.record().losses(), volumes).problem(command);
     }
 
     /** What has vanished from both parts, and what to do; empty if nothing has. */
-    public Optional<Problem> problem() {
+    public Optional<Problem> problem(Function<String[], String> command) {
         return vanished().problem(command);
     }
 
@@ -74,16 +71,8 @@ public record RecordedSnapshots(Function<String[], String> command, Repository r
         }
     }
 
-    /**
-     * Accepts the losses of both parts.
-     *
-     * @return what was accepted
-     */
-    public VanishedSnapshots accept() {
-        try (var _ = repository.listingTwice()) {
-            return vanished(
-                    repository.acceptLosses(),
-                    new OpenDamage(named(repository.nestedRepository().acceptLosses())));
-        }
+    /** Describes given losses of the outer repository and of the volume data. */
+    public VanishedSnapshots describe(SnapshotLosses outer, SnapshotLosses volumes) {
+        return vanished(outer, new OpenDamage(named(volumes)));
     }
 }

@@ -113,7 +113,7 @@ final class WorkloadCheck {
                 .map(stored::get)
                 .toList();
         boolean hasAllObjects = backup.complete() && backup.holds() == Backup.Holds.ALL;
-        // That ends a failure, so a backup of some namespaces, or one whose volume data is lost, must not decide it.
+        // A workload that is gone no longer fails. A partial backup, or lost volume data, must not make it look so.
         boolean showsWhatIsGone =
                 (hasAllObjects || (backup.complete() && options.source().equals(SourceName.StoredBackup.LATEST)))
                         && volumes.missing().isEmpty()

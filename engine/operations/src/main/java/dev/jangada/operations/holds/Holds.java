@@ -12,7 +12,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
-import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.maintenance.VolumeStatusReader;
 import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -108,8 +107,7 @@ public final class Holds {
 
     /** The failures of scheduled volume backups end with the next good one, or when they are switched off. */
     private static boolean hasManualFailures(Cluster cluster, Repository repository, String name) {
-        VolumeSettings settings = cluster.settings().volumes();
-        return !(settings.enabled() && settings.every().every().isPresent())
+        return !cluster.settings().volumes().isScheduled()
                 && new VolumeStatusReader(name, Optional.empty())
                         .of(
                                 repository,

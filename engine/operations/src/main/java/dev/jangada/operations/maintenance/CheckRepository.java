@@ -152,11 +152,15 @@ public final class CheckRepository {
     }
 
     private Scrub withVanished(Scrub scrub) {
-        return new Scrub(scrub.bytesRead(), scrub.open(), recorded().problem(scrub.open()), scrub.warnings());
+        return new Scrub(
+                scrub.bytesRead(),
+                scrub.open(),
+                recorded().problem(scrub.open(), cluster.hints()::command),
+                scrub.warnings());
     }
 
     private RecordedSnapshots recorded() {
-        return new RecordedSnapshots(cluster.hints()::command, repository);
+        return new RecordedSnapshots(repository);
     }
 
     /** Replaces a refusal to delete with one that names what has vanished, and records that for the status. Other problems stay as they are. */
@@ -168,7 +172,7 @@ public final class CheckRepository {
         if (!volumes.losses().isEmpty()) {
             reassess(Set.of(DamageLog.Scope.NESTED)).forEach(cluster.notices()::warn);
         }
-        return recorded().problem(volumes).orElse(refusal);
+        return recorded().problem(volumes, cluster.hints()::command).orElse(refusal);
     }
 
     private Scrub scrubBoth() {

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -181,9 +180,7 @@ public final class CopyBackups {
         try {
             // Asked first, because a copy that fills the gaps must not hide that somebody deletes there.
             Optional<LocalizedMessage> vanished = target.name()
-                    .flatMap(_ -> new RecordedSnapshots(cluster.hints()::command, opened)
-                            .vanished()
-                            .list());
+                    .flatMap(_ -> new RecordedSnapshots(opened).vanished().list());
             if (isAll && target.name().isPresent() && !wanted.isEmpty()) {
                 var witness = new SourceWitness(source, opened);
                 witness.compare();
@@ -206,7 +203,7 @@ public final class CopyBackups {
             warnings.addAll(new CheckRepository(cluster, opened).reassess());
             if (isAll) {
                 result = result.withLosses(
-                        new RecordedSnapshots(cluster.hints()::command, source).problem(),
+                        new RecordedSnapshots(source).problem(cluster.hints()::command),
                         target.name().flatMap(name -> lossesOf(opened, name, vanished)));
             }
             warnings.addAll(record.ended(result));
@@ -225,24 +222,24 @@ public final class CopyBackups {
      * @param before what had vanished from it before the update
      */
     private Optional<Problem> lossesOf(Repository copy, String name, Optional<LocalizedMessage> before) {
-        Function<String[], String> command =
-                words -> new CopyAdvice(cluster.user().settings()).commandIn(name, words);
-        return before.map(list -> new RecordedSnapshots(command, copy)
-                        .problem()
+        var advice = new CopyAdvice(cluster.user().settings());
+        return before.map(list -> new RecordedSnapshots(copy)
+                        .problem(words -> advice.commandIn(name, words))
                         .orElseGet(() -> new Problem(ExitCode.INCOMPLETE, UpkeepMessage.COPIED_AGAIN, name, list)))
                 .or(() -> OpenDamage.read(copy)
                         .existing(copy.snapshots().ids())
                         .of(cluster.name())
                         .problem()
                         .map(_ -> new Problem(
-                                ExitCode.INCOMPLETE, UpkeepMessage.COPY_HAS_DAMAGE, name, command.apply(new String[] {
-                                    "jangada", "repository", "check"
-                                }))));
+                                ExitCode.INCOMPLETE,
+                                UpkeepMessage.COPY_HAS_DAMAGE,
+                                name,
+                                advice.command("repository", "check", "-r", name))));
     }
 
     private static Result transfer(Transfer transfer) {
         DataKind.COPY_ORDER.forEach(transfer::copy);
-        return transfer.result(transfer.warnings());
+        return transfer.result();
     }
 
     private Repository open() {

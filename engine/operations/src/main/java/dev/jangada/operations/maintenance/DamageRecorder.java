@@ -147,8 +147,7 @@ final class DamageRecorder {
         report.flatMap(CheckReport::lockProblem).ifPresent(warnings::add);
         MissingVolumes missing = missing(catalog);
         KnownDamage found = Losses.volumes(report, missing, catalog)
-                .and(new KnownDamage(
-                        Set.of(), new RecordedSnapshots(cluster.hints()::command, repository).volumeLosses()));
+                .and(new KnownDamage(Set.of(), new RecordedSnapshots(repository).volumeLosses()));
         var damage = new OpenDamage(found.losses());
         store(before, found);
         store(() -> newest.forEach((name, backup) -> {

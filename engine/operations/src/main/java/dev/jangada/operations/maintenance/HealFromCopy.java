@@ -60,7 +60,7 @@ final class HealFromCopy {
         Set<Id> trees = vanishedTrees(repository.record());
         if (!trees.isEmpty()) {
             bytes += repository.healFrom(copy, trees);
-            fromRecord.vanished();
+            fromRecord.putBackVanished();
         }
         part(repository, copy, found.outer().report());
         recentFiles(found.outer().report());
@@ -83,7 +83,7 @@ final class HealFromCopy {
             if (!vanished.isEmpty()) {
                 bytes += repository.nestedRepository().createLike(copy).healFrom(volumes, vanished);
             }
-            fromRecord.vanished();
+            fromRecord.putBackVanished();
             found.volumes().ifPresent(part -> part(repository.nested().orElseThrow(), volumes, part.report()));
             missingVolumes(volumes);
         });

@@ -30,19 +30,19 @@ final class HealFromRecord {
         return files;
     }
 
-    /** Whether {@link #rest} has left a damaged snapshot file. */
+    /** Whether {@link #healWithoutCopies} has left a damaged snapshot file. */
     boolean hasDamagedFiles() {
         return hasDamagedFiles;
     }
 
     /** Puts back the vanished snapshots whose data is complete. */
-    void vanished() {
+    void putBackVanished() {
         RepairRepository.parts(repository)
                 .forEach(part -> putBack(part, part.record().losses().vanished().keySet()));
     }
 
     /** Does what is left after the copies have supplied what they have. */
-    void rest() {
+    void healWithoutCopies() {
         for (Repository part : RepairRepository.parts(repository)) {
             Set<Id> unreadable = part.damagedSnapshots();
             if (!unreadable.isEmpty() && !part.isAppendOnly()) {

@@ -58,7 +58,7 @@ final class Losses {
                 snapshot.flatMap(found -> EvidenceEntry.of(id, found))
                         .map(_ -> LossKind.AUDIT_RECORD.loss(id, cluster, id.brief()));
             case VOLUME_RUNS ->
-                snapshot.filter(found -> found.tags().contains(Repository.NESTED_RECORD_TAG))
+                snapshot.filter(found -> found.tags().contains(Repository.VOLUME_RUN_TAG))
                         .map(_ -> LossKind.VOLUME_RUN.loss(id, cluster, id.brief()));
             case VOLUME_BACKUPS -> Optional.empty();
         };

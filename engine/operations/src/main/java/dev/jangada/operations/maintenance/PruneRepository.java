@@ -117,11 +117,11 @@ public final class PruneRepository {
 
     /** Prunes the repository with the backups, changes and records. */
     public Optional<PruneResult> outer(PruneOptions options, Listener listener) {
-        return carefully(() ->
+        return whileListingTwice(() ->
                 listener.isDryRun() ? repository.prune(options, listener::confirm) : pruneOuter(options, listener));
     }
 
-    private Optional<PruneResult> carefully(Supplier<Optional<PruneResult>> prune) {
+    private Optional<PruneResult> whileListingTwice(Supplier<Optional<PruneResult>> prune) {
         try (var _ = repository.listingTwice()) {
             return prune.get();
         } catch (Problem problem) {
@@ -150,7 +150,7 @@ public final class PruneRepository {
 
     /** Prunes the volume repository, if there is one. */
     public Optional<PruneResult> volumes(PruneOptions options, Listener listener) {
-        return carefully(() -> repository.nested().flatMap(volumes -> {
+        return whileListingTwice(() -> repository.nested().flatMap(volumes -> {
             listener.volumes(volumes.location());
             return listener.isDryRun()
                     ? volumes.prune(options, listener::confirm)

@@ -86,14 +86,20 @@ public final class RepairRepository {
      * @return what was accepted
      */
     public static VanishedSnapshots acceptLosses(Cluster cluster, Repository repository) {
-        VanishedSnapshots accepted = new RecordedSnapshots(cluster.hints()::command, repository).accept();
+        VanishedSnapshots accepted;
+        try (var _ = repository.listingTwice()) {
+            accepted = new RecordedSnapshots(repository)
+                    .describe(
+                            repository.acceptLosses(),
+                            repository.nestedRepository().acceptLosses());
+        }
         new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
         cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
         return accepted;
     }
 
     private static Result repair(Cluster cluster, Repository repository, boolean readsEveryPack) {
-        var recorded = new RecordedSnapshots(cluster.hints()::command, repository);
+        var recorded = new RecordedSnapshots(repository);
         // Nothing can be written without an index. Its repair removes no data, and the trees still say what is needed.
         var indexes = new LinkedHashMap<String, IndexRepair>();
         // Putting snapshots back only adds files.
@@ -101,11 +107,11 @@ public final class RepairRepository {
             parts(repository).forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
         }
         var fromRecord = new HealFromRecord(repository, cluster.notices()::warn);
-        fromRecord.vanished();
+        fromRecord.putBackVanished();
         var check = new CheckRepository(cluster, repository);
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
-            fromRecord.rest();
+            fromRecord.healWithoutCopies();
             Optional<Boolean> isHealed = fromRecord.hasDamagedFiles() ? Optional.of(false) : Optional.empty();
             var result = new Result(indexes, List.of(), isHealed, fromRecord.files(), recorded.vanished());
             check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
@@ -138,7 +144,7 @@ public final class RepairRepository {
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         if (!found.isHealed() && hasAskedAll) {
-            fromRecord.rest();
+            fromRecord.healWithoutCopies();
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         // The records about the files of this repository are in no copy.

@@ -186,7 +186,7 @@ public final class RescueRepository {
         var transfer = new Transfer(
                 catalog, target, Optional.empty(), catalog.backups(Optional.empty()), true, ExpiredData.NONE, listener);
         kinds.forEach(transfer::copy);
-        return transfer.result(transfer.warnings());
+        return transfer.result();
     }
 
     private static Result copy(

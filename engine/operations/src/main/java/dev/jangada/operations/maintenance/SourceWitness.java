@@ -46,7 +46,7 @@ record SourceWitness(Repository source, Repository copy) {
                 : Optional.empty();
     }
 
-    /** The backups and volume runs, by their original IDs. A repair finds the volume backups from the runs. */
+    /** The backups, by their original IDs, and their volume runs. A repair finds the volume backups from the runs. */
     private Map<Id, Snapshot> laterInCopy() {
         Set<Id> inSource = new Backups(source)
                 .list(Optional.empty()).stream().map(Backup::original).collect(Collectors.toSet());

@@ -251,11 +251,7 @@ final class Transfer {
         return result.snapshots();
     }
 
-    List<Problem> warnings() {
-        return warnings;
-    }
-
-    CopyBackups.Result result(List<Problem> allWarnings) {
+    CopyBackups.Result result() {
         List<String> clusters = catalog.backups(Optional.empty()).stream()
                 .map(Backup::cluster)
                 .distinct()
@@ -270,7 +266,7 @@ final class Transfer {
                 wanted.stream().map(Backup::cluster).distinct().collect(Collectors.toMap(name -> name, this::lag)),
                 lost,
                 skipped,
-                allWarnings);
+                warnings);
     }
 
     /** Data with a date in the future would hide that nothing newer arrives. */

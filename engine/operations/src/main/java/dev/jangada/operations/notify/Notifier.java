@@ -101,7 +101,7 @@ public final class Notifier implements AutoCloseable {
     public static Notifier start(Cluster cluster, String name, Locale locale, Clock clock) {
         var notifier = new Notifier(cluster.withAbsoluteHints(), name, locale, clock);
         notifier.claimOutbox();
-        notifier.report(Map.of());
+        notifier.reportPending();
         notifier.startCouriers();
         return notifier;
     }
@@ -365,6 +365,11 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
+    /** Reports the results of runs that still wait for a check, including the failures that other processes have deferred. */
+    private void reportPending() {
+        report(Map.of());
+    }
+
     private Map<Topic, List<Check>> withSucceeded(Map<Topic, List<Check>> checks) {
         var all = new TreeMap<>(checks);
         for (Topic topic : Topic.values()) {
@@ -416,7 +421,7 @@ public final class Notifier implements AutoCloseable {
                 watcher.interrupt();
             }
         }
-        report(Map.of());
+        reportPending();
         couriers.values().forEach(Courier::finish);
         long begin = System.nanoTime();
         couriers.forEach((target, courier) -> {

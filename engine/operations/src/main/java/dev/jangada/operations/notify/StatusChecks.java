@@ -112,7 +112,10 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
         return Check.failed(subject, code(subject, findings), text, new Faults(cluster, status, locale).of(findings));
     }
 
-    /** A new code is notified. Where a run or the recorder reports the same problem, the code is the same. */
+    /**
+     * A new code is notified, so a code has the names of the copies, hosts, workloads or volumes that fail. Where a run or the recorder
+     * reports the same problem, the code is the same.
+     */
     private String code(String subject, List<StatusFinding> findings) {
         FindingType first = findings.getFirst().type();
         if (subject.equals(STORED_CHANGES)) {
@@ -127,7 +130,6 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                     + findings.getFirst().sentence().localized().arguments().getFirst();
         }
         if (isAbout(first, Topic.COPY)) {
-            // With the names in the code, a further copy that fails is notified too.
             return "copies: "
                     + status.protection().copies().stream()
                             .filter(copy -> copy.state() == State.FAILING)
@@ -135,7 +137,6 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .toList();
         }
         if (first == FindingType.HOST_UNREACHABLE || first == FindingType.HOSTS_UNREACHABLE) {
-            // With the names in the code, a further host that fails is notified too.
             return "hosts: "
                     + Faults.unreachable(status)
                             .map(host -> host.host().name())
@@ -146,7 +147,6 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                 .map(backups -> backups.drills().workloads().failed())
                 .orElse(List.of());
         if (first == FindingType.DRILL_FAILED && !workloads.isEmpty()) {
-            // With the names in the code, a further workload that fails is notified too.
             return "workloads: " + workloads;
         }
         if (first == FindingType.WORKLOADS_NOT_CHECKED) {
@@ -166,7 +166,6 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .toList();
         }
         if (first == FindingType.DATABASES_NOT_PAUSED || first == FindingType.DATABASES_UNPROTECTED) {
-            // With the names in the code, a further database is notified too.
             return "databases: "
                     + status.backups()
                             .flatMap(BackupStatus::volumes)
@@ -175,7 +174,6 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .keySet();
         }
         if (first == FindingType.VOLUME_GAPS) {
-            // With the names in the code, a further volume that fails is notified too.
             return "gaps: "
                     + status.backups()
                             .flatMap(BackupStatus::volumes)

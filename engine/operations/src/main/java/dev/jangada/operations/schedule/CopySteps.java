@@ -93,7 +93,7 @@ final class CopySteps implements PartSteps {
     @Override
     public List<Work> works(StepRetries retries) {
         ScheduleSettings schedule = cluster.settings().schedule();
-        // It waits while it opens, because each attempt to copy stores an audit record.
+        // The opener retries, because each failed attempt of the whole step stores an audit record.
         CopyTarget target = target(() -> retries.until(repository::get));
         return ProtectStep.after(
                 List.of(

@@ -86,7 +86,7 @@ final class CopyVerification implements Due {
 
     private Done readShare() {
         var shares = new ArrayList<Scrub>();
-        // Without the setting, as on a machine that only pulls, the other call reads the volume data too.
+        // Without volumes.enabled, as on a machine that only pulls, scrub() reads the volume data too.
         if (cluster.settings().volumes().enabled() && repository.get().nested().isPresent()) {
             shares.add(check().scrubVolumes());
         }

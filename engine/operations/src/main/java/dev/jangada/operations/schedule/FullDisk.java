@@ -66,7 +66,7 @@ final class FullDisk {
         }
         long freed = 0;
         try {
-            // The first needs no space.
+            // Removing only unused packs needs no free space, so it comes first.
             for (PruneOptions options : List.of(PruneOptions.UNUSED_PACKS_ONLY, PruneOptions.DEFAULT)) {
                 freed += new PruneRepository(cluster, repository.get())
                         .run(options, plan -> !plan.isEmpty())

@@ -1,5 +1,6 @@
 package dev.jangada.operations.schedule;
 
+import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.StatusPublisher;
@@ -37,6 +38,14 @@ public record PauseSchedule(Cluster cluster) {
     /** Ends a pause. */
     public Result resume() {
         return change(Duration.ZERO);
+    }
+
+    /** How old the newest backup may be, with the pause that this machine knows of. */
+    public AgeLimit maxAge() {
+        AgeLimit usual = cluster.settings().schedule()::maxAgeOf;
+        return SchedulePause.read(cluster.stateFolder(), name())
+                .map(pause -> pause.extend(usual))
+                .orElse(usual);
     }
 
     /** Why a run must not start now; empty if it may. */

@@ -204,10 +204,6 @@ final class RunReport implements AutoCloseable {
         }
     }
 
-    ScheduledRun.Result result() {
-        return new ScheduledRun.Result(parts, copies, status);
-    }
-
     /** Ends a run that another process continues. Only that one can ping a success. */
     ScheduledRun.Result handOver() {
         return end(failures().toList(), false);
@@ -245,7 +241,7 @@ final class RunReport implements AutoCloseable {
         if (notStored.isPresent()) {
             throw notStored.get();
         }
-        return result();
+        return new ScheduledRun.Result(parts, copies, status);
     }
 
     @Override

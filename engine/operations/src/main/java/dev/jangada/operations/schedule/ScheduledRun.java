@@ -133,14 +133,23 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         if (cluster.settings().schedule().copyOnly()) {
             // The status document belongs to the machine that makes the backups.
             Optional<Problem> paused = new PauseSchedule(cluster).whyPaused(Optional.empty());
-            paused.ifPresent(why -> listener.onNote(why.localized()));
-            return runRest(new Rest(Optional.empty(), false, paused.isEmpty()), listener);
+            if (paused.isEmpty()) {
+                return runRest(new Rest(Optional.empty(), false, true), listener);
+            }
+            listener.onNote(paused.get().localized());
+            try (var report = new RunReport(cluster, locale);
+                    var first = new SharedRepository(cluster)) {
+                ProtectStep.ofCopies(cluster);
+                report.check(Part.COPIES, first::get);
+                return report.finish();
+            }
         }
         try (var report = new RunReport(cluster, locale)) {
             var backup = new BackupSteps(cluster, systemd, listener::onNote);
             RunStatus status = runner(report, listener).run(backup);
             if (backup.isPaused()) {
                 listener.onEnded(Part.BACKUP, status, Optional.empty());
+                ProtectStep.ofCopies(cluster);
                 return report.finish();
             }
             // After a failure, the cluster or the repository needs attention first.
@@ -203,7 +212,7 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         }
     }
 
-    /** The drill reads a sample of the volume data, and the copies get the results of both. */
+    /** Runs the volumes, then the drill, which reads a sample of their data, and then the copies, which get the results of both. */
     private Result finish(Rest rest, RunReport report, Listener listener) {
         PartRunner runner = runner(report, listener);
         rest.volumesOf()

@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 public final class RestoredCluster {
 
     /** How long an API server is tried. It is often down, and the user is waiting to recover it. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration API_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int MAX_TRIED_HOSTS = 3;
 
@@ -314,7 +314,7 @@ public final class RestoredCluster {
 
     private boolean reaches(Path kubeconfig, Optional<String> context) {
         try (LiveSource live =
-                LiveCluster.open(new KubeconfigContext(Optional.of(kubeconfig), context, "live"), PATIENCE)) {
+                LiveCluster.open(new KubeconfigContext(Optional.of(kubeconfig), context, "live"), API_TIMEOUT)) {
             return request.additions().isNewCluster() || awaited.is(live.provenance());
         } catch (Problem unreachable) {
             shell.notices().detail(unreachable);

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * What a setup has found out. The volumes are not part of it, because the test of their Jobs can still change them.
  *
- * @param plannerNotes what the user should know about object locks, and about answers
+ * @param plannerNotes what the user should know about object locks, and about declined drills of workloads
  * @param typedUrl the URL for notifications, if it has no file yet
  * @param registries the workloads that are container registries
  */

@@ -403,7 +403,7 @@ public final class SetupPlanner {
         return volumes;
     }
 
-    /** They create objects and use space in the cluster, so only an answer switches them on. It is stored, and not asked for again. */
+    /** Drills of workloads create objects and use space in the cluster, so only an answer switches them on. It is stored, and not asked for again. */
     private void planWorkloadDrills(SetupVolumes volumes) {
         if (draft().settings().drill().interval().isEmpty()
                 || volumes.survey()

@@ -26,7 +26,6 @@ import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -325,8 +324,7 @@ public record SourceVolumes(
 
     /** The error for a path that the backup has excluded. Such a backup has a warning, which spares the others a read. */
     private Optional<Problem> excluded(VolumeBackup volume, List<String> names) {
-        TreePath path = TreePath.ofLatin1(
-                new String(String.join("/", names).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        TreePath path = TreePath.of(String.join("/", names));
         if (volume.warnings() == 0) {
             return Optional.empty();
         }

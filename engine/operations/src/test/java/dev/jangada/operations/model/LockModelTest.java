@@ -7,7 +7,9 @@ import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.RunStatus;
+import dev.jangada.backup.schedule.SchedulePause;
 import dev.jangada.backup.status.FindingType;
+import dev.jangada.operations.schedule.PauseSchedule;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulation of {@link ModelTest} in a bucket with object lock. See docs/design/model-test.md. */
 @Tag("long")
@@ -163,6 +167,31 @@ class LockModelTest {
             assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
             locks.check(parts(Optional.of(failed)), false);
             assertThat(row(life).state()).isEqualTo(State.ON);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedRunRenewsTheLocksOfACopyAndPings(boolean copyOnly) throws IOException {
+        live(SEED, (life, _) -> {
+            var copy = new LockModel(life, CopyModel.switchOn(life).ledger.disk);
+            life.night();
+            life.choices.copyOnly = copyOnly;
+            for (int pause = 0; pause < 2; pause++) {
+                var _ = life.machine.run(cluster -> new PauseSchedule(cluster).pause(SchedulePause.MAX_LENGTH));
+                life.time.pass(Duration.ofDays(6));
+                var _ = life.machine.run(process -> new FakeRecorder(life.cluster).catchUp(process, true));
+                life.machine.monitor.takePings();
+
+                assertThat(life.machine.run(Commands::scheduleRun).orElseThrow().copies())
+                        .isEmpty();
+
+                assertThat(life.machine.monitor.takePings())
+                        .as("%s", life.machine.monitor.problems())
+                        .singleElement()
+                        .matches(FakeMonitor.Ping::isSuccess);
+                assertThat(copy.protectedUntil()).isAfter(life.time.now().plus(LockModel.PERIOD));
+            }
         });
     }
 

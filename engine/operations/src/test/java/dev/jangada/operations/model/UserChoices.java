@@ -26,6 +26,8 @@ final class UserChoices {
 
     List<String> hosts = FakeCluster.HOSTS;
 
+    boolean copyOnly;
+
     /** The items of {@code copies}. */
     Supplier<String> copies = () -> "";
 
@@ -45,7 +47,7 @@ final class UserChoices {
                 repository: {url: %4$s, passwordFile: %2$s/password}
                 metrics: {textfile: %2$s/metrics/jangada.prom}
                 notify: {webhookUrlFile: %2$s/webhook, pingUrlFile: %2$s/ping}
-                schedule: {maxAge: %5$dh, prune: %6$dd, retryUnreachable: 0min}
+                schedule: {maxAge: %5$dh, prune: %6$dd, retryUnreachable: 0min, copyOnly: %9$s}
                 volumes: %7$s
                 retention: {%8$s}
                 hosts:
@@ -57,7 +59,8 @@ final class UserChoices {
                         24 * periodDays + 6,
                         pruneDays,
                         hasVolumes && hasExclusions ? "{excludePaths: ['*0', '*2', '*4']}" : hasVolumes,
-                        retention()));
+                        retention(),
+                        copyOnly));
         hosts.forEach(host ->
                 yaml.append("  - {name: %1$s, address: %1$s.invalid, roles: [control-plane]}\n".formatted(host)));
         return yaml.append("copies: [").append(copies.get()).append("]\n").toString();

@@ -43,7 +43,7 @@ public record MemberSurveyor(
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
 
-    /** The codes of problems in which etcd has answered, as opposed to a timeout or a broken connection. */
+    /** The problems in which etcd has answered, as opposed to a timeout or a broken connection. */
     private static final Set<Message> REFUSALS = Set.of(
             EtcdClientMessage.NOT_PERMITTED, EtcdClientMessage.LOGIN_WANTED, EtcdClientMessage.REFUSED_BY_SERVER);
 

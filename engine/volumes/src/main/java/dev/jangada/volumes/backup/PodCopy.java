@@ -353,6 +353,7 @@ final class PodCopy {
             copies.stream()
                     .filter(copy ->
                             database(copy).equals(Optional.of(server.database())) && hasOnly(copy, server.database()))
+                    .filter(copy -> server.mayWrite(copy.planned().claim().name()))
                     .forEach(copy -> dumped.add(copy.planned().name()));
         }
     }
@@ -373,6 +374,9 @@ final class PodCopy {
         LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
         boolean isDumped = dumped.contains(copy.planned().name());
         if (needsMethod(copy) && isDumped) {
+            if (why.message() != PauseMessage.PAUSE_OFF) {
+                copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+            }
             copy.warn(LocalizedMessage.of(
                     AnnotationMessage.DUMP_OMITS_DATABASE,
                     omittedFromDump(copy).orElseThrow(),

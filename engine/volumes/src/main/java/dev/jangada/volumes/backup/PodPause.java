@@ -41,7 +41,7 @@ final class PodPause {
     /**
      * Pauses the Pod once.
      *
-     * @param essential the volumes that are paused for if all of them do not fit
+     * @param essential the volumes to try alone if the changes of all take too much time or space
      * @param snapshotTime how long the slowest snapshot took without a pause
      * @return the volumes that are now from one instant
      * @throws Problem if there are none; all volumes then have the data that they had

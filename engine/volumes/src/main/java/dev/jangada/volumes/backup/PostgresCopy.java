@@ -37,18 +37,19 @@ record PostgresCopy(RunContext run, DatabaseContainer server, Map<String, Volume
                     amend(data, new Amendment.Reread(List.of(data.resolve("global/pg_control")), Map.of()));
                 }
             });
-            Map<String, String> label = Map.of(data.resolve("backup_label"), mode.stop());
+            String label = mode.stop();
+            Map<String, String> labelFile = Map.of(data.resolve("backup_label"), label);
             DatabaseContainer.ClaimPath log = directories.log();
             watched(mode, () -> {
                 boolean isOneVolume = log.claim().equals(data.claim());
-                amend(log, new Amendment.Reread(List.of(log.path()), isOneVolume ? label : Map.of()));
+                amend(log, new Amendment.Reread(List.of(log.path()), isOneVolume ? labelFile : Map.of()));
                 if (!isOneVolume) {
-                    amend(data, new Amendment.Reread(List.of(), label));
+                    amend(data, new Amendment.Reread(List.of(), labelFile));
                 }
             });
             mode.requireLog();
             requireRead(data, data.resolve("backup_label"));
-            requireRead(log, log.resolve(firstSegment(label.values().iterator().next())));
+            requireRead(log, log.resolve(firstSegment(label)));
             return parts;
         } catch (Problem problem) {
             before.forEach(VolumeCopy::use);

@@ -3,7 +3,6 @@ package dev.jangada.volumes.backup;
 import dev.jangada.backup.schedule.UnitFiles;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.Transfer;
-import dev.jangada.kube.model.ResourceQuantity;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -14,6 +13,7 @@ import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
@@ -28,7 +28,6 @@ import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeWriters;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -186,7 +185,8 @@ public final class VolumeBackupRun {
                         Duration.between(backup.time(), backup.summary().finished())));
         List<Copy> sorted = copies.stream()
                 .sorted(Comparator.comparing((Copy copy) -> lastTook.getOrDefault(copy.name(), run.timeout()))
-                        .thenComparing(VolumeBackupRun::capacity))
+                        .thenComparingLong(
+                                copy -> VolumeSource.capacity(copy.volume().tree())))
                 .toList();
         // The volumes of a Pod are copied together, when its slowest one has its turn.
         Map<String, List<Copy>> groups = sorted.reversed().stream()
@@ -202,12 +202,6 @@ public final class VolumeBackupRun {
 
     private static Optional<String> nodeOf(List<Copy> group) {
         return group.stream().flatMap(copy -> copy.node().stream()).findFirst();
-    }
-
-    private static BigDecimal capacity(Copy copy) {
-        return ResourceQuantity.parse(
-                        copy.volume().tree().at("/spec/capacity/storage").asText())
-                .orElse(BigDecimal.ZERO);
     }
 
     private void attempt(VolumeName name, Runnable work) {

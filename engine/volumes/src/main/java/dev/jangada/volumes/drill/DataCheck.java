@@ -89,26 +89,30 @@ final class DataCheck {
 
     /** Checks the application that has started on restored files. */
     void ofFiles(List<StoredDatabase> databases) {
-        Optional<DatabaseKind> server = databases.stream()
+        List<DatabaseKind> servers = databases.stream()
                 .map(StoredDatabase::kind)
                 .filter(kind -> kind != DatabaseKind.SQLITE)
-                .findFirst();
-        if (server.isPresent()) {
-            JsonNode container = workload.containerOf(server.get());
+                .distinct()
+                .toList();
+        if (servers.isEmpty()) {
+            awaitReady();
+        }
+        for (DatabaseKind server : servers) {
+            JsonNode container = workload.containerOf(server);
             checkServer(
-                    server.get(),
+                    server,
                     databases.stream()
-                            .filter(database -> database.kind() == server.get())
+                            .filter(database -> database.kind() == server)
                             .flatMap(database -> database.identity().isEmpty()
                                     ? workload.pathIn(container, database.claim(), database.path()).stream()
                                     : Stream.of(database.identity()))
                             .toList());
-        } else {
-            awaitReady();
-            databases.forEach(this::checkSqlite);
-            if (databases.isEmpty()) {
-                statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
-            }
+        }
+        databases.stream()
+                .filter(database -> database.kind() == DatabaseKind.SQLITE)
+                .forEach(this::checkSqlite);
+        if (databases.isEmpty()) {
+            statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
         }
         runUserCommand();
     }

@@ -7,7 +7,6 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
-import dev.jangada.kube.model.ResourceQuantity;
 import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -17,7 +16,6 @@ import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -123,12 +121,7 @@ final class DrillNamespace implements AutoCloseable {
             api.patch(VolumeApi.PV, "", volumeName, patch);
             throw new Problem(ExitCode.REFUSED, WorkloadMessage.VOLUME_NOT_NEW, volumeName);
         }
-        host.requireSpace(
-                path,
-                ResourceQuantity.parse(volume.at("/spec/capacity/storage").asText())
-                        .map(BigDecimal::longValue)
-                        .orElse(0L),
-                bytes);
+        host.requireSpace(path, VolumeSource.capacity(volume), bytes);
         return new NodeVolumes(api.live(), context.hosts(), context.system(), false, context.storage())
                 .open(KubeObject.of(mounting.object()), KubeObject.of(claim), KubeObject.of(volume));
     }

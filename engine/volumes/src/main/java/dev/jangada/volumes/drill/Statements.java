@@ -106,6 +106,10 @@ final class Statements {
         isUnknown = true;
         details.clear();
         boolean isFinding = why.exitCode() == ExitCode.CORRUPT;
+        if (!isFinding && restore.isEmpty()) {
+            // A dump that follows has the same rows.
+            rows = OptionalLong.empty();
+        }
         add(
                 isFinding ? DrillRecord.State.FAILED : DrillRecord.State.NOT_CHECKED,
                 why.message(),

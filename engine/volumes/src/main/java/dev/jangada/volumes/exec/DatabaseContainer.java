@@ -1,5 +1,6 @@
 package dev.jangada.volumes.exec;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.hosts.HostScript;
@@ -8,6 +9,7 @@ import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.Pods;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +33,14 @@ public record DatabaseContainer(Database database, KubeObject pod, Container con
     public String dumpName() {
         String workload = WorkloadName.ofController(pod.tree());
         return workload.endsWith(".deployment") ? workload : WorkloadName.ofPod(pod.name());
+    }
+
+    /** Whether this container can write to a PVC. Another one of its Pod may run a second server. */
+    public boolean mayWrite(String claim) {
+        JsonNode tree = pod.tree();
+        return Pods.containers(tree)
+                .anyMatch(each ->
+                        each.path("name").asText().equals(container.name()) && Pods.mayWrite(tree, each, claim));
     }
 
     /** The name of the dump's file. */

@@ -134,7 +134,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
             return VolumeStatus.Use.ACCEPTED;
         }
         VolumeRuns.Entry last = attempts.getLast();
-        // Released versions do not record it. There, the next backup without volumes shows that they are off.
+        // The records of 1.0.0 do not say. There, the next backup without volumes shows that they are off.
         boolean isManual = last.isManual()
                 .orElseGet(() -> snapshots.entrySet().stream()
                         .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())

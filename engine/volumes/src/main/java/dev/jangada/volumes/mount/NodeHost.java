@@ -1,11 +1,9 @@
 package dev.jangada.volumes.mount;
 
-import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.volumes.mover.Mover;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,14 +89,6 @@ public record NodeHost(
     Optional<String> device(String podUid, String volume) {
         return Optional.of(root.output(script("mapped", kubeletRoot + "/pods/" + podUid, volume)))
                 .filter(real -> real.startsWith("/"));
-    }
-
-    /** A file by which a database is recognized, if one is found near the top of a directory. */
-    public Optional<DatabaseFile> databaseFile(String directory) {
-        return DirectoryContent.of(this, List.of(new DirectoryContent.Question(directory, false, true)), Duration.ZERO)
-                .stream()
-                .flatMap(content -> content.database().stream())
-                .findFirst();
     }
 
     /** Runs the script, and returns the fields that it prints, each with a zero byte at its end. */

@@ -1,6 +1,8 @@
 package dev.jangada.volumes.mount;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.model.ResourceQuantity;
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,5 +38,12 @@ public record VolumeSource(String type, Optional<String> driver, Optional<String
     /** Whether it is an NFS share, directly or through a CSI driver. Its server may map root to nobody ({@code root_squash}). */
     public boolean isNfs() {
         return driver.orElse(type).contains("nfs");
+    }
+
+    /** The size of a PV in bytes; 0 if it has none. */
+    public static long capacity(JsonNode volume) {
+        return ResourceQuantity.parse(volume.at("/spec/capacity/storage").asText())
+                .map(BigDecimal::longValue)
+                .orElse(0L);
     }
 }

@@ -26,9 +26,6 @@ import java.util.stream.Stream;
  */
 public record PauseRules(Optional<Duration> maxPause) {
 
-    /** Allows no pause. */
-    public static final PauseRules OFF = new PauseRules(Optional.empty());
-
     private static final String OPT_OUT_ANNOTATION = "jangada.dev/pause";
 
     /** A shorter pause ends before its commands have started. */

@@ -1,14 +1,13 @@
 package dev.jangada.volumes.plan;
 
-import dev.jangada.kube.model.compare.Quantity;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.SystemDirectories;
+import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeName;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,13 +46,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
     }
 
     static Content unseen(Copy copy) {
-        return new Content(copy, capacity(copy), false, Optional.empty());
-    }
-
-    private static long capacity(Copy copy) {
-        return Quantity.parse(copy.volume().tree().at("/spec/capacity/storage").asText())
-                .map(BigDecimal::longValue)
-                .orElse(0L);
+        return new Content(copy, VolumeSource.capacity(copy.volume().tree()), false, Optional.empty());
     }
 
     static boolean mayBeLive(VolumePlan plan, Copy copy) {

@@ -30,21 +30,21 @@ public enum Consistency implements Coded {
         return code;
     }
 
-    /** What is stored for release 1.0.0, to which a record with another code is damaged. */
-    Consistency released() {
+    /** The nearest value that Jangada 1.0.0 can read. It takes a record with an unknown code for damaged. */
+    Consistency compatible() {
         return this == PAUSED || this == BACKUP_MODE ? SNAPSHOT : this;
     }
 
     /**
      * Reads a stored consistency.
      *
-     * @param exact the code of one that is not {@link #released}; that of a later release is ignored
+     * @param exact the code of one that differs from its {@link #compatible} value; that of a later release is ignored
      */
-    static Consistency parse(String released, String exact) {
+    static Consistency parse(String compatible, String exact) {
         return Stream.of(values())
                 .filter(known -> known.storedCode().equals(exact))
                 .findFirst()
-                .orElseGet(() -> Coded.parse(Consistency.class, released));
+                .orElseGet(() -> Coded.parse(Consistency.class, compatible));
     }
 
     /** The code for tables and plans. Hooks are mentioned, but do not raise it: Jangada cannot know what they achieve. */

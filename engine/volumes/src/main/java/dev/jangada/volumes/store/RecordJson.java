@@ -151,7 +151,7 @@ final class RecordJson {
 
     private static ObjectNode summary(ObjectNode json, VolumeSummary summary) {
         Consistency consistency = summary.consistency();
-        if (consistency != consistency.released()) {
+        if (consistency != consistency.compatible()) {
             json.put("exactConsistency", consistency.storedCode());
         }
         if (summary.pause().isPositive()) {
@@ -163,7 +163,7 @@ final class RecordJson {
         }
         return name(json, summary.name())
                 .put("method", summary.method().storedCode())
-                .put("consistency", consistency.released().storedCode())
+                .put("consistency", consistency.compatible().storedCode())
                 .put("hooks", summary.withHooks())
                 .put("started", summary.started().toString())
                 .put("finished", summary.finished().toString())

@@ -88,8 +88,8 @@ public record VolumeBackup(
         tags.addAll(origin.tags());
         tags.add(tag("method", summary.method().storedCode()));
         Consistency consistency = summary.consistency();
-        tags.add(tag("consistency", consistency.released().storedCode()));
-        if (consistency != consistency.released()) {
+        tags.add(tag("consistency", consistency.compatible().storedCode()));
+        if (consistency != consistency.compatible()) {
             tags.add(tag("exact-consistency", consistency.storedCode()));
         }
         if (summary.pause().isPositive()) {

@@ -29,7 +29,7 @@ public final class VolumeRuns {
                     (Entry run) -> NumberTag.sequence(run.tags()))
             .thenComparing(Entry::time);
 
-    private static final String RUN_TAG = Repository.NESTED_RECORD_TAG;
+    private static final String RUN_TAG = Repository.VOLUME_RUN_TAG;
     private static final String RECORD_FILE = "volume-run.json";
     private static final String LIMITED_TAG = "limited";
     private static final String FAILED_TAG = "failed";
@@ -243,7 +243,7 @@ public final class VolumeRuns {
             return origin.backup().isEmpty() && isLimited;
         }
 
-        /** Whether the settings scheduled no volume backups at its time; empty in the records of released versions. */
+        /** Whether the settings scheduled no volume backups at its time; empty in the records of 1.0.0. */
         public Optional<Boolean> isManual() {
             return tags.contains(MANUAL_TAG) || tags.contains(SCHEDULED_TAG)
                     ? Optional.of(tags.contains(MANUAL_TAG))

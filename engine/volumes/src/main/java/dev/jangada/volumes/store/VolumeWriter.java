@@ -96,7 +96,7 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     /** The files of the previous backup; empty if there is none or it cannot be read, and then everything is read again. */
-    public Optional<PreviousCapture> previous() {
+    private Optional<PreviousCapture> previous() {
         try {
             return previous.flatMap(backup -> {
                 var content = new VolumeContent(repository, repository.tree(backup.tree()));

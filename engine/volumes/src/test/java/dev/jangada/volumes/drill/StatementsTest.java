@@ -36,4 +36,15 @@ class StatementsTest {
 
         assertThat(statements.result(false).workload().state()).isEqualTo(expected);
     }
+
+    @Test
+    void theRowsOfFilesWhoseCheckWasCutOffAreNotAddedToThoseOfTheDump() {
+        LocalizedMessage text = LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE);
+        statements.rows(100, text);
+        statements.stopped(new Problem(ExitCode.FAILED, WorkloadMessage.NO_KNOWN_DATABASE));
+        statements.rows(100, text);
+        statements.started(WorkloadMessage.DUMP_LOADED, 1, Duration.ofSeconds(1));
+
+        assertThat(statements.result(false).workload().rows()).hasValue(100);
+    }
 }

@@ -120,7 +120,7 @@ class PauseRulesTest {
     void theSettingsTheHooksAndThePvcDecideToo() {
         List<ObjectNode> users = List.of(pod("/spec", ""));
 
-        assertThat(PauseRules.OFF.obstacle(claim, users, false))
+        assertThat(new PauseRules(Optional.empty()).obstacle(claim, users, false))
                 .map(LocalizedMessage::message)
                 .contains(PauseMessage.PAUSE_OFF);
         assertThat(RULES.obstacle(claim, users, true))

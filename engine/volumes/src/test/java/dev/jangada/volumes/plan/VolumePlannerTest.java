@@ -98,7 +98,7 @@ class VolumePlannerTest {
                 onlyAnnotated,
                 hooks,
                 true,
-                PauseRules.OFF,
+                new PauseRules(Optional.empty()),
                 false,
                 SystemDirectories.NONE);
     }

@@ -47,7 +47,7 @@ final class VolumeSourceOptions {
 
     /** Why a list may lack volume backups. */
     Optional<Problem> vanished(Jangada jangada, Repository repository) {
-        return new RecordedSnapshots(use.cluster(jangada).hints()::command, repository).problem();
+        return new RecordedSnapshots(repository).problem(use.cluster(jangada).hints()::command);
     }
 
     private SourceName source() {

@@ -37,16 +37,11 @@ public final class BackupLabels {
         };
     }
 
-    /** A backup state with its mark. */
-    public static Html with(BackupState state) {
-        return mark(state).with(word(state));
-    }
-
     /** The state of a backup and what it lacks. One that has failed a drill never gets a green mark. */
     public static Html of(ListedBackup backup) {
         Html state = backup.failedDrill().isPresent() && backup.state() != BackupState.DAMAGED
                 ? Mark.BAD.with(BackupsMessage.FAILED_ITS_DRILL)
-                : with(backup.state());
+                : mark(backup.state()).with(word(backup.state()));
         return Html.all(state, flaws(backup.condition()));
     }
 
@@ -58,7 +53,7 @@ public final class BackupLabels {
     }
 
     /** What a backup lacks, after its state; nothing if it lacks nothing, or only has gaps, which the state says already. */
-    public static Html flaws(BackupCondition condition) {
+    private static Html flaws(BackupCondition condition) {
         return condition.flaws().stream().allMatch(Flaw.GAPS::equals)
                 ? Html.NONE
                 : Html.localized(locale -> tag("span.small", ": ", condition.flawsIn(locale)));

@@ -73,12 +73,7 @@ public record NamespacesPage(ClusterData data) implements PageHandler {
                 .count();
         boolean isDoubtful = newest.filter(one -> one.state() != BackupState.DAMAGED
                         && one.failedDrill().isEmpty()
-                        && !format.now()
-                                .isAfter(one.backup()
-                                        .time()
-                                        .plus(data.settings()
-                                                .schedule()
-                                                .maxAgeOf(one.backup().time()))))
+                        && !data.maxAge().isExceeded(one.backup().time(), format.now()))
                 .isEmpty();
         Mark mark = good < total || isDoubtful ? Mark.WARN : isKnown ? Mark.OK : Mark.UNKNOWN;
         return Optional.of(Page.of(

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 /** The third step, and the last question. As on the command line, the user types the number of deleted objects, or the name of an overwritten PVC. */
 record ConfirmPage(ClusterData data) {
 
-    /** The field with the number of deletions. */
-    static final String NUMBER = "confirm";
+    /** The field with the number of deletions, or the name of the overwritten PVC. */
+    static final String ANSWER = "confirm";
 
     private static final int MAX_NAMES = 20;
     private static final int CONFLICT = 409;
@@ -113,13 +113,13 @@ record ConfirmPage(ClusterData data) {
                         tag(
                                 "p.field",
                                 labelFor(
-                                        NUMBER,
+                                        ANSWER,
                                         pvc.map(name -> text(RestorePageMessage.TYPE_PVC, name))
                                                 .orElseGet(() -> text(RestorePageMessage.TYPE_NUMBER, deletions))),
                                 tag(
-                                        "input#" + NUMBER,
+                                        "input#" + ANSWER,
                                         attr("type", "text"),
-                                        attr("name", NUMBER),
+                                        attr("name", ANSWER),
                                         attr("inputmode", pvc.isPresent() ? "text" : "numeric"),
                                         attr("autocapitalize", "none"),
                                         attr("autocomplete", "off"),

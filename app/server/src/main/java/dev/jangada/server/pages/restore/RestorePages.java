@@ -136,7 +136,7 @@ public final class RestorePages implements PageHandler, FormHandler {
         switch (action) {
             case RestoreAddress.CONFIRM -> {
                 if (stage.phase() == RestoreStage.Phase.PLANNED) {
-                    String typed = form.field(ConfirmPage.NUMBER).strip();
+                    String typed = form.field(ConfirmPage.ANSWER).strip();
                     if (!ConfirmPage.expected(ConsequenceSummary.of(plan(stage), 1))
                             .orElse(typed)
                             .equals(typed)) {

@@ -199,8 +199,7 @@ final class Http2Connection implements AutoCloseable {
                 return frame;
             }
         } catch (ConnectionClosedException | H2CorruptFrameException _) {
-            // The library throws the second if the connection ends within a frame.
-            // The library's exception for the end of the stream.
+            // The library throws these if the connection ends between two frames, or within one.
         }
         throw new EOFException("the connection was closed");
     }

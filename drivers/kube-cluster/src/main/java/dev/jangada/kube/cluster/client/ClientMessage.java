@@ -44,7 +44,7 @@ public enum ClientMessage implements Message {
     WAITING,
     NOT_AN_API_SERVER;
 
-    /** A credential plugin often asks a server too. */
+    /** Failures of the network and the server may pass. So may that of a credential plugin, which often asks a server too. */
     @Override
     public Nature nature() {
         return Set.of(

@@ -423,7 +423,7 @@ final class ObjectApplier {
                 .object();
     }
 
-    /** To be called after the last write. */
+    /** Removes the Leases that announce deletions. No object may be deleted or recreated afterwards. */
     void finish() {
         deleter.finish();
     }

@@ -43,9 +43,7 @@ public final class ClusterScope {
                         && !options.has(RestoreFlag.INCLUDE_CLUSTER_RESOURCES)
                         && !options.has(RestoreFlag.VERBATIM));
         this.isRestored = isRestored;
-        this.release = Optional.of(options)
-                .filter(_ -> !options.release().isEmpty())
-                .map(_ -> new ReleaseScope(source, options));
+        this.release = options.release().isEmpty() ? Optional.empty() : Optional.of(new ReleaseScope(source, options));
         this.isCopy = !options.namespaceMapping().isEmpty();
     }
 
@@ -56,12 +54,14 @@ public final class ClusterScope {
 
     /** Whether some objects of a kind may be restored. */
     public boolean mayInclude(ResourceKind kind) {
-        return !onlyRequired
-                || kind.namespaced()
-                // The namespace of a release is created if it is missing, and is otherwise left alone.
-                || (kind.groupKind().equals(RestoredKinds.NAMESPACE)
-                        ? release.isEmpty()
-                        : release.filter(its -> !isCopy && its.has(kind)).isPresent())
+        if (!onlyRequired || kind.namespaced()) {
+            return true;
+        }
+        if (kind.groupKind().equals(RestoredKinds.NAMESPACE)) {
+            // The namespace of a release is created if it is missing, and is otherwise left alone.
+            return release.isEmpty();
+        }
+        return release.filter(its -> !isCopy && its.has(kind)).isPresent()
                 || kind.groupKind().equals(RestoredKinds.CRD)
                 || kind.groupKind().equals(RestoredKinds.PV)
                 || kind.groupKind().equals(VolumeSnapshots.CONTENT);
