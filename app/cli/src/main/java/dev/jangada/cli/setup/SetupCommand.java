@@ -125,10 +125,10 @@ public final class SetupCommand implements Callable<Integer> {
             protect(databases.get());
             return ExitCode.DONE.code();
         }
-        var wayBack = new WayBack(jangada, questions);
+        var afterLoss = new SetupAfterLoss(jangada, questions);
         try (SettingsRestore restore = SettingsRestore.find(shell, request).orElse(null)) {
             if (restore != null) {
-                wayBack.restore(restore);
+                afterLoss.restore(restore);
                 if (dryRun.isOn()) {
                     return ExitCode.DONE.code();
                 }
@@ -139,7 +139,7 @@ public final class SetupCommand implements Callable<Integer> {
         if (restored.isEmpty() && !addresses.isEmpty()) {
             throw new Problem(ExitCode.USAGE, SetupCommandMessage.ADDRESS_WITHOUT_RESTORE);
         }
-        Optional<ExitCode> early = restored.flatMap(cluster -> wayBack.await(cluster, addresses));
+        Optional<ExitCode> early = restored.flatMap(cluster -> afterLoss.await(cluster, addresses));
         if (early.isPresent()) {
             return early.get().code();
         }

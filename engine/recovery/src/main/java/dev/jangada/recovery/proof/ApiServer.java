@@ -114,7 +114,7 @@ public record ApiServer(ConnectedHost root, String address, String port) {
     }
 
     /** Reads what kubectl has printed; a missing node for no output. */
-    JsonNode parse(String json) {
+    public JsonNode parse(String json) {
         try {
             return Json.mapper().readTree(json);
         } catch (JsonProcessingException e) {

@@ -72,15 +72,15 @@ public record Check(Subject subject, Status status, LocalizedMessage text) {
         }
     }
 
-    static Check ok(Subject subject, ProofMessage text, Object... arguments) {
+    public static Check ok(Subject subject, ProofMessage text, Object... arguments) {
         return new Check(subject, Status.OK, LocalizedMessage.of(text, arguments));
     }
 
-    static Check failed(Subject subject, ProofMessage text, Object... arguments) {
+    public static Check failed(Subject subject, ProofMessage text, Object... arguments) {
         return new Check(subject, Status.FAILED, LocalizedMessage.of(text, arguments));
     }
 
-    static Check unknown(Subject subject, ProofMessage text, Object... arguments) {
+    public static Check unknown(Subject subject, ProofMessage text, Object... arguments) {
         return new Check(subject, Status.UNKNOWN, LocalizedMessage.of(text, arguments));
     }
 

@@ -1,7 +1,7 @@
 package dev.jangada.recovery.step;
 
 import dev.jangada.hosts.procedure.Step;
-import dev.jangada.recovery.proof.NewAddresses;
+import dev.jangada.recovery.addresses.NewAddresses;
 import java.util.List;
 
 /** Writes the addresses of new hosts into the restored objects that name the old ones. The result goes to the report. */

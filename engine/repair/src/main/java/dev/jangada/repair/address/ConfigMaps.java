@@ -1,7 +1,7 @@
 package dev.jangada.repair.address;
 
 import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.recovery.proof.AddressConfigMaps;
+import dev.jangada.recovery.addresses.AddressConfigMaps;
 import dev.jangada.recovery.proof.ApiServer;
 import dev.jangada.repair.procedure.StepContext;
 import java.time.Duration;

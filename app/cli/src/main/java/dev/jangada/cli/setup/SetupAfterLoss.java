@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The part of a setup that restores settings from a repository, and leads to the recovery of their cluster. */
-record WayBack(Jangada jangada, SetupQuestions questions) {
+record SetupAfterLoss(Jangada jangada, SetupQuestions questions) {
 
     private static final int MAX_LISTED = 5;
 

@@ -1,10 +1,14 @@
-package dev.jangada.recovery.proof;
+package dev.jangada.recovery.addresses;
 
 import dev.jangada.hosts.AddressText;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.facts.ControlPlaneSettings;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.recovery.proof.ApiServer;
+import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.Check.Subject;
+import dev.jangada.recovery.proof.ProofMessage;
+import dev.jangada.recovery.proof.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

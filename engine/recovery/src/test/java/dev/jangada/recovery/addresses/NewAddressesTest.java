@@ -1,4 +1,4 @@
-package dev.jangada.recovery.proof;
+package dev.jangada.recovery.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,11 @@
-package dev.jangada.recovery.proof;
+package dev.jangada.recovery.addresses;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.hosts.facts.ControlPlaneSettings;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.proof.ApiServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
