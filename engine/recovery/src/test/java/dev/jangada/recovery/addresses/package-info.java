@@ -1,4 +1,4 @@
-/** Tests what steps leave on hosts, without hosts. */
+/** Tests the replacement of addresses. */
 @NullMarked
 package dev.jangada.recovery.addresses;
 
