@@ -2,19 +2,15 @@ package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.concurrent.Background;
-import dev.jangada.concurrent.Backoff;
 import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -120,7 +116,6 @@ class ThreeYearsTest {
             }));
         }
         figures.replaceAll((_, sum) -> sum / MEASURED_NIGHTS);
-        figures.put("live heap kB", liveHeapOfANight(life) / 1000);
         try (Restorer restorer = life.model.first.open(life.machine)) {
             figures.put(
                     "kept: restorable snapshots",
@@ -132,29 +127,5 @@ class ThreeYearsTest {
                 .values()
                 .forEach(file -> figures.merge("kept: files " + file.handle.kind(), 1L, Long::sum));
         return figures;
-    }
-
-    /** The most that a run adds to the heap, sampled with full collections. The heap also has the stand-ins and their data. */
-    private static long liveHeapOfANight(Simulation life) {
-        day(life);
-        long before = liveHeap();
-        var most = new LongAccumulator(Math::max, before);
-        try (var _ = Background.start(() -> {
-            while (true) {
-                most.accumulate(liveHeap());
-                Backoff.sleep(Duration.ofMillis(50));
-            }
-        })) {
-            run(life);
-        }
-        return most.get() - before;
-    }
-
-    private static long liveHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
     }
 }
