@@ -13,6 +13,7 @@ public final class Bench {
     /** In the order of the page. */
     private static final List<String> ALL = List.of(
             "everyday",
+            "startup",
             "capture",
             "guide",
             "restore",
@@ -20,25 +21,16 @@ public final class Bench {
             "extract",
             "backup",
             "incremental",
-            "serve",
-            "record",
             "moment",
-            "replay",
-            "changes",
-            "recover",
-            "diagnose",
-            "certificates",
-            "drill",
-            "drill-hosts",
-            "repository",
-            "rescue",
-            "storage",
+            "record",
             "volumes",
             "pause",
             "volumes-scale",
             "volumes-nodes",
+            "drill",
+            "recover",
             "fleet",
-            "startup");
+            "repository");
 
     private final Path root;
     private final Path application;
@@ -81,7 +73,7 @@ public final class Bench {
         switch (name) {
             case "backup" -> BackupBench.run(or(sizes, 15_000, 300_000), jangada, scratch);
             case "baseline" -> BaselineBench.run(or(sizes, 5_000).getFirst(), jangada, scratch);
-            case "capture" -> CaptureBench.run(or(sizes, 1_000, 15_000, 100_000, 300_000), jangada, scratch);
+            case "capture" -> CaptureBench.run(or(sizes, 15_000, 300_000), jangada, scratch);
             case "certificates" -> CertificatesBench.run(or(sizes, 3).getFirst(), jangada, scratch);
             case "changes" -> ChangeLogBench.run(or(sizes, 24).getFirst(), scratch);
             case "diagnose" -> DiagnosisBench.run(or(sizes, 5).getFirst(), jangada, scratch);
@@ -90,14 +82,13 @@ public final class Bench {
             case "etcd" -> EtcdBench.run(or(sizes, 70, 1_000), jangada, scratch);
             case "etcd-fill" -> EtcdBench.fill(sizes, jangada, scratch);
             case "everyday" -> EverydayBench.run(or(sizes, 15_000).getFirst(), jangada, scratch);
-            case "extract" -> ExtractBench.run(or(sizes, 70, 1_000), jangada, scratch);
+            case "extract" -> ExtractBench.run(or(sizes, 70), jangada, scratch);
             case "extract-fill" -> ExtractBench.fill(sizes, jangada, scratch);
             case "fleet" -> FleetBench.run(or(sizes, 1_000), jangada);
-            case "guide" ->
-                GuideBench.run(or(sizes, 1_000, 15_000), jangada, root.resolve("bench/guide-dump"), scratch);
+            case "guide" -> GuideBench.run(or(sizes, 1_000), jangada, root.resolve("bench/guide-dump"), scratch);
             case "moment" -> MomentBench.run(or(sizes, 2_000, 100_000), jangada, scratch);
             case "incremental" -> IncrementalBench.run(or(sizes, 15_000, 300_000), jangada, scratch);
-            case "record" -> RecorderBench.run(or(sizes, 780).getFirst(), jangada, scratch);
+            case "record" -> RecorderBench.run(or(sizes, 120).getFirst(), jangada, scratch);
             case "recover" -> RecoveryBench.run(or(sizes, 100), jangada, scratch);
             case "replay" -> ReplayBench.run(or(sizes, 100_000, 1_000_000), jangada, scratch);
             case "repository" -> RepositoryBench.run(or(sizes, 300), scratch);
@@ -105,7 +96,7 @@ public final class Bench {
             case "nights" ->
                 NightsBench.run(or(sizes, 400).getFirst(), sizes.size() > 1 ? sizes.get(1) : 200, jangada, scratch);
             case "plan" -> RestoreBench.runPlans(or(sizes, 15_000), jangada, scratch);
-            case "restore" -> RestoreBench.run(or(sizes, 1_000, 15_000, 100_000), jangada, scratch);
+            case "restore" -> RestoreBench.run(or(sizes, 1_000, 15_000), jangada, scratch);
             case "serve" -> ServeBench.run(or(sizes, 300_000), jangada, scratch);
             case "startup" -> StartupBench.run(application, scratch);
             case "storage" ->
@@ -114,7 +105,7 @@ public final class Bench {
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
             case "volumes-scale" ->
                 VolumeScaleBench.run(
-                        or(sizes, 600).getFirst(), sizes.size() > 1 ? sizes.get(1) : 2_000, root, application, scratch);
+                        or(sizes, 200).getFirst(), sizes.size() > 1 ? sizes.get(1) : 2_000, root, application, scratch);
             case "volumes-nodes" ->
                 ManyNodesBench.run(
                         or(sizes, 100).getFirst(), sizes.size() > 1 ? sizes.get(1) : 2_000, jangada, scratch);
@@ -127,7 +118,7 @@ public final class Bench {
             default ->
                 throw new IllegalArgumentException(
                         "no benchmark " + name + "; there are all, " + String.join(", ", ALL)
-                                + ", baseline, nights BACKUPS VOLUMES, storage MEGABYTES ROUNDS, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
+                                + ", baseline, certificates, changes, diagnose, drill-hosts, replay, rescue, serve, nights BACKUPS VOLUMES, storage MEGABYTES ROUNDS, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
         }
     }
 

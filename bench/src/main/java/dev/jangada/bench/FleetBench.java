@@ -57,7 +57,7 @@ final class FleetBench {
     }
 
     static void run(List<Integer> sizes, Path jangada) throws IOException {
-        System.out.println("| clusters | storage | reading the documents | `status --fleet` | ÷ 2 s | memory |");
+        System.out.println("| clusters | storage | reading the documents | `status --fleet` | ratio | memory |");
         System.out.println("|---|---|---|---|---|---|");
         for (int clusters : sizes) {
             Path folder = dev.jangada.lab.Run.newFolder("fleet-");
@@ -195,6 +195,6 @@ final class FleetBench {
         long memory = runs.stream().mapToLong(Run::peakRss).max().orElseThrow();
         System.out.println(
                 "| " + clusters + " | " + storage + " | " + Median.seconds(limit) + " | " + Median.seconds(seconds)
-                        + " | " + Median.ratio(seconds, 2) + " | " + Median.megabytes((double) memory) + " |");
+                        + " | " + Median.ratio(seconds, limit) + " | " + Median.megabytes((double) memory) + " |");
     }
 }

@@ -61,8 +61,7 @@ final class ManyNodesBench {
                     "|---".repeat(6));
             measure("`volumes plan`", nodes, api, user, () -> user.run("volumes", "plan"));
             for (Path baseline : BaselineBench.findLauncher().stream().toList()) {
-                // 1.0.0 visits each node twice.
-                measure("the same, baseline", 2 * nodes, api, user, () -> user.runWith(baseline, "volumes", "plan"));
+                measure("the same, baseline", nodes, api, user, () -> user.runWith(baseline, "volumes", "plan"));
             }
             measure("the first backup", nodes, api, user, () -> user.backUp(claims, 1));
             measure("the second", nodes, api, user, () -> user.backUp(claims, 1));

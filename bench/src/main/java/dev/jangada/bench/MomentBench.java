@@ -39,13 +39,12 @@ final class MomentBench {
     private static final int LEASE_COUNT = 9;
     private static final int RANDOM_BYTES = 500;
     private static final Duration RECORDED_PERIOD = Duration.ofDays(1);
-    private static final Duration TARGET = Duration.ofSeconds(1);
 
     private MomentBench() {}
 
     static void run(List<Integer> changesADay, Path jangada, Path scratch) throws IOException {
-        System.out.println("| changes of objects a day | from the backup | at a moment | difference | target |");
-        System.out.println("|---|---|---|---|---|");
+        System.out.println("| changes of objects a day | from the backup | at a moment | ratio |");
+        System.out.println("|---|---|---|---|");
         Path folder = scratch.resolve("moment");
         for (int changes : changesADay) {
             try {
@@ -80,8 +79,7 @@ final class MomentBench {
                 "| " + changes,
                 Median.seconds(Median.of(fromBackup)),
                 Median.seconds(Median.of(atMoment)),
-                Median.seconds(Median.of(atMoment) - Median.of(fromBackup)),
-                "at most " + TARGET.toSeconds() + " s |"));
+                Median.ratio(Median.of(atMoment), Median.of(fromBackup)) + " |"));
     }
 
     private static void backUp(RepositoryCommands commands) {
