@@ -1,9 +1,9 @@
 package dev.jangada.bench;
 
-import dev.jangada.backup.read.DeletedObjects;
-import dev.jangada.kube.model.ResourceKind;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.lab.Api;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
@@ -92,7 +92,11 @@ final class EverydayBench {
     /** The nodes have no kubelets, and no controller takes this back. */
     private static void reportNodesReady(Api api) {
         ObjectNode patch = Json.object();
-        patch.putObject("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True");
+        patch.putObject("status")
+                .putArray("conditions")
+                .addObject()
+                .put("type", "Ready")
+                .put("status", "True");
         for (ObjectNode node : api.resources().list("v1", "Node")) {
             var _ = api.patch("/api/v1/nodes/" + node.at("/metadata/name").asText() + "/status", patch);
         }
