@@ -106,6 +106,7 @@ final class UpgradeTest {
                     "url: 's3:%s/backups/production', caFile: s3.crt, credentialsFile: s3.env, protectFor: 2d"
                             .formatted(s3.endpoint()),
                     "volumes: true\nretention: {keepLast: 20}\ncopies: [{name: second, url: /srv/copy}]\n");
+            backups.jangada("repository init -r second");
             lab.apply(
                     "busy",
                     SetupTest.SHOP.replace(
