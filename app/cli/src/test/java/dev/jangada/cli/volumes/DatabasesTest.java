@@ -183,8 +183,7 @@ final class DatabasesTest {
         lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause=false");
         try {
             Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^drill:.*\n( +.*\n)*", ""));
-            assertThat(trial.succeeds("setup", "--protect-databases", "--yes", "--config=" + settings))
-                    .containsOnlyOnce("--config");
+            assertThat(trial.succeeds("setup", "--protect-databases", "--yes")).containsOnlyOnce("--config");
             assertThat(settings)
                     .content()
                     .contains("pause: true", "databaseCommands: true")
