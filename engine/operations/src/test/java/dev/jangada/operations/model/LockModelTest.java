@@ -177,6 +177,7 @@ class LockModelTest {
             var copy = new LockModel(life, CopyModel.switchOn(life).ledger.disk);
             life.night();
             life.choices.copyOnly = copyOnly;
+            Instant lastBackup = life.time.now();
             for (int pause = 0; pause < 2; pause++) {
                 var _ = life.machine.run(cluster -> new PauseSchedule(cluster).pause(SchedulePause.MAX_LENGTH));
                 life.time.pass(Duration.ofDays(6));
@@ -191,6 +192,10 @@ class LockModelTest {
                         .singleElement()
                         .matches(FakeMonitor.Ping::isSuccess);
                 assertThat(copy.protectedUntil()).isAfter(life.time.now().plus(LockModel.PERIOD));
+                assertThat(life.machine.run(
+                                cluster -> new PauseSchedule(cluster).maxAge().isExceeded(lastBackup, life.time.now())))
+                        .as("too old for the web UI")
+                        .contains(false);
             }
         });
     }
