@@ -11,6 +11,7 @@ import org.apache.hc.core5.reactor.IOSessionListener;
  * <ul>
  *   <li>After HTTP/2 headers that are too large, it still asks whether it can write. That occupies a processor, and prevents the timeout.
  *   <li>After the client has ended, it keeps the connection for the answers in progress, which for a watch can take hours.
+ *   <li>While HTTP/2 frames remain unsent, a timeout only adds one more.
  * </ul>
  */
 final class ClosingConnections implements IOSessionListener {
@@ -25,6 +26,13 @@ final class ClosingConnections implements IOSessionListener {
     }
 
     @Override
+    public void timeout(IOSession session) {
+        if (session.getStatus() == IOSession.Status.CLOSING) {
+            session.close(CloseMode.IMMEDIATE);
+        }
+    }
+
+    @Override
     public void connected(IOSession session) {}
 
     @Override
@@ -32,9 +40,6 @@ final class ClosingConnections implements IOSessionListener {
 
     @Override
     public void inputReady(IOSession session) {}
-
-    @Override
-    public void timeout(IOSession session) {}
 
     @Override
     public void exception(IOSession session, Exception failure) {}

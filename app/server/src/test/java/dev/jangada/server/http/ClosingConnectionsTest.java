@@ -16,14 +16,15 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source of the frames: RFC 9113, section 6; of the headers: RFC 7541. */
 class ClosingConnectionsTest {
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
     private static final int CONTINUATION = 9;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
@@ -33,12 +34,17 @@ class ClosingConnectionsTest {
     /** {@code GET https://1/}. */
     private static final byte[] REQUEST = HexFormat.of().parseHex("828784410131");
 
-    @Test
-    void aClientThatStaysAfterTooManyHeadersIsDisconnected() throws Exception {
+    /** With pings, the server has answers left that it can no longer send. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aClientThatStaysAfterTooManyHeadersIsDisconnected(int pings) throws Exception {
         try (HttpsServer server = HttpsServer.start(0, CERTIFICATE, (_, response) -> response.status(204));
                 var plain = new Socket(InetAddress.ofLiteral(HttpsServer.ADDRESS), server.port());
                 SSLSocket tls = connect(plain, "h2")) {
-            OutputStream out = tls.getOutputStream();
+            var out = new ByteArrayOutputStream();
+            for (int i = 0; i < pings; i++) {
+                out.write(frame(PING, 0, 0, new byte[8]));
+            }
             out.write(frame(HEADERS, END_STREAM, 1, REQUEST));
             // With the 32 bytes that each header counts for, these are more than 64 KiB.
             var headers = new ByteArrayOutputStream();
@@ -46,6 +52,7 @@ class ClosingConnectionsTest {
                 headers.writeBytes(new byte[] {0, 1, 'x', 1, 'y'});
             }
             out.write(frame(CONTINUATION, END_HEADERS, 1, headers.toByteArray()));
+            out.writeTo(tls.getOutputStream());
 
             assertThatTheServerDisconnects(plain);
         }
