@@ -58,15 +58,20 @@ final class CopySteps implements PartSteps {
     private final Locale locale;
     private final Supplier<Repository> source;
     private final SharedRepository repository;
+    private final boolean isPaused;
 
-    /** @param source provides the open first repository, which the caller closes */
-    CopySteps(Cluster cluster, CopySettings copy, Locale locale, Supplier<Repository> source) {
+    /**
+     * @param source provides the open first repository, which the caller closes
+     * @param isPaused whether only the locks are renewed
+     */
+    CopySteps(Cluster cluster, CopySettings copy, Locale locale, Supplier<Repository> source, boolean isPaused) {
         this.cluster = cluster;
         this.ofCopy = cluster.withRepository(copy);
         this.name = cluster.backups().requireClusterName();
         this.copy = copy;
         this.locale = locale;
         this.source = source;
+        this.isPaused = isPaused;
         this.repository = new SharedRepository(ofCopy);
     }
 
@@ -92,6 +97,9 @@ final class CopySteps implements PartSteps {
 
     @Override
     public List<Work> works(StepRetries retries) {
+        if (isPaused) {
+            return ProtectStep.after(List.of(), repository);
+        }
         ScheduleSettings schedule = cluster.settings().schedule();
         // The opener retries, because each failed attempt of the whole step stores an audit record.
         CopyTarget target = target(() -> retries.until(repository::get));

@@ -8,7 +8,6 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.maintenance.ProtectRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.versions.Renewal;
-import dev.jangada.settings.CopySettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +27,6 @@ final class ProtectStep {
                                 Stream.of(new Work(Step.PROTECT, Due.ALWAYS, () -> run(cluster, repository))))
                         .toList()
                 : others;
-    }
-
-    /** Renews the locks of the copies while a pause leaves them out. If that fails, the first run after the pause tries again, and reports it. */
-    static void ofCopies(Cluster cluster) {
-        for (CopySettings copy : cluster.repository().copies()) {
-            try (var repository = new SharedRepository(cluster.withRepository(copy))) {
-                after(List.of(), repository)
-                        .forEach(step -> step.work().get().incomplete().ifPresent(cluster.notices()::warn));
-            }
-        }
     }
 
     /** A failure makes the run partial, because its backup is stored. */

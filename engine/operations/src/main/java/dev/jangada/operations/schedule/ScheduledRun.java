@@ -137,10 +137,8 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
                 return runRest(new Rest(Optional.empty(), false, true), listener);
             }
             listener.onNote(paused.get().localized());
-            try (var report = new RunReport(cluster, locale);
-                    var first = new SharedRepository(cluster)) {
-                ProtectStep.ofCopies(cluster);
-                report.check(Part.COPIES, first::get);
+            try (var report = new RunReport(cluster, locale)) {
+                runCopies(runner(report, listener), listener, /* isPaused= */ true);
                 return report.finish();
             }
         }
@@ -149,7 +147,9 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
             RunStatus status = runner(report, listener).run(backup);
             if (backup.isPaused()) {
                 listener.onEnded(Part.BACKUP, status, Optional.empty());
-                ProtectStep.ofCopies(cluster);
+                if (!cluster.repository().copies().isEmpty()) {
+                    runCopies(runner(report, listener), listener, /* isPaused= */ true);
+                }
                 return report.finish();
             }
             // After a failure, the cluster or the repository needs attention first.
@@ -221,17 +221,21 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
             tell(listener, Part.DRILL, runner.runIfFree(new DrillSteps(cluster, listener::onCheckOutput)));
         }
         if (rest.hasCopies()) {
-            updateCopies(runner, listener);
+            runCopies(runner, listener, /* isPaused= */ false);
         }
         return report.finish();
     }
 
-    private void updateCopies(PartRunner runner, Listener listener) {
+    /** During a pause, only their locks are renewed. */
+    private void runCopies(PartRunner runner, Listener listener, boolean isPaused) {
         // Fails if the settings have no copies of this repository.
         var _ = CopyTarget.all(cluster);
         try (var first = new SharedRepository(cluster)) {
             for (CopySettings copy : cluster.repository().copies()) {
-                listener.onCopy(copy.name(), runner.runIfFree(new CopySteps(cluster, copy, locale, first::get)));
+                if (!isPaused || cluster.withRepository(copy).repository().locksFiles()) {
+                    listener.onCopy(
+                            copy.name(), runner.runIfFree(new CopySteps(cluster, copy, locale, first::get, isPaused)));
+                }
             }
             runner.report().check(Part.COPIES, first::get);
         }

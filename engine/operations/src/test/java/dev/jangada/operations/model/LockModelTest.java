@@ -8,7 +8,10 @@ import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.SchedulePause;
+import dev.jangada.backup.schedule.Step;
+import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.FindingType;
+import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.schedule.PauseSchedule;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
@@ -184,8 +187,14 @@ class LockModelTest {
                 var _ = life.machine.run(process -> new FakeRecorder(life.cluster).catchUp(process, true));
                 life.machine.monitor.takePings();
 
-                assertThat(life.machine.run(Commands::scheduleRun).orElseThrow().copies())
-                        .isEmpty();
+                assertThat(life.machine
+                                .run(Commands::scheduleRun)
+                                .orElseThrow()
+                                .copies()
+                                .values())
+                        .flatExtracting(RunStatus::steps)
+                        .extracting(StepResult::step)
+                        .containsExactly(Step.PROTECT);
 
                 assertThat(life.machine.monitor.takePings())
                         .as("%s", life.machine.monitor.problems())
@@ -197,6 +206,28 @@ class LockModelTest {
                         .as("too old for the web UI")
                         .contains(false);
             }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedRunThatCannotRenewTheLocksOfACopyFails(boolean copyOnly) throws IOException {
+        live(SEED, (life, _) -> {
+            FakeDisk copy = CopyModel.switchOn(life).ledger.disk;
+            var _ = new LockModel(life, copy);
+            life.night();
+            life.choices.copyOnly = copyOnly;
+            var _ = life.machine.run(cluster -> new PauseSchedule(cluster).pause(SchedulePause.MAX_LENGTH));
+            copy.files().keySet().forEach(copy::remove);
+            life.machine.monitor.takePings();
+
+            ScheduledRun.Result run = life.machine.run(Commands::scheduleRun).orElseThrow();
+
+            assertThat(run.exitCode()).isNotEqualTo(ExitCode.DONE);
+            assertThat(run.status().orElseThrow().findings())
+                    .extracting(StatusFinding::type)
+                    .containsAnyOf(FindingType.COPY_FAILED, FindingType.COPY_NOT_UPDATED);
+            assertThat(life.machine.monitor.takePings()).singleElement().matches(ping -> !ping.isSuccess());
         });
     }
 
