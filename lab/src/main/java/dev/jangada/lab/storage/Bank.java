@@ -40,6 +40,12 @@ public enum Bank {
         lab.apply(namespace, manifest("bank.yaml"));
     }
 
+    /** Starts the Pod {@code two}, with one MariaDB on each of the PVCs {@code a} and {@code b}. */
+    public static void createTwoServers(VolumeLab lab, String namespace) {
+        lab.apply(namespace, MARIADB.manifest("two-banks.yaml"));
+        lab.awaitReady(namespace, "two");
+    }
+
     /** Starts transfers, which end at the first error, and waits for one. SQLite has no server, so they run in its own Pod. */
     public void startTransfers(VolumeLab lab, String namespace) {
         lab.awaitReady(namespace, pod());

@@ -433,28 +433,7 @@ final class DatabasesTest {
     @Test
     @Order(9)
     void aDumpDoesNotProtectASecondServerInItsPod() throws IOException {
-        String container = """
-                {name: %1$s, image: "lab.test/databases:1", imagePullPolicy: Never,
-                      command: [sh, -c, "mkdir /sockets; echo secret >/tmp/password; (while sleep 0.05; do touch -c /data/db/ibdata1; done) & exec bank serve"],
-                      env: [{name: DATABASE, value: mariadb}, {name: MARIADB_ROOT_PASSWORD_FILE, value: /tmp/password}, {name: MYSQL_UNIX_PORT, value: /sockets/mariadb.sock}],
-                      startupProbe: {exec: {command: [bank, ping]}, periodSeconds: 2, timeoutSeconds: 20, failureThreshold: 60},
-                      volumeMounts: [{name: %1$s, mountPath: /data}]}""";
-        lab.apply("two", """
-                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-                ---
-                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: b}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-                ---
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: two}
-                spec:
-                  terminationGracePeriodSeconds: 1
-                  containers:
-                    - %s
-                    - %s
-                  volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: {claimName: b}}]
-                """.formatted(container.formatted("a"), container.formatted("b")));
-        lab.awaitReady("two", "two");
+        Bank.createTwoServers(lab, "two");
         volumes(SLOW + ", databaseCommands: true, includeNamespaces: [two]");
 
         Map<String, JsonNode> stored = backup();

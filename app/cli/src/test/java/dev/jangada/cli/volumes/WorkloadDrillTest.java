@@ -489,4 +489,22 @@ final class WorkloadDrillTest {
         assertThat(run("backup", "drill", "--workloads=tight").out()).containsIgnoringWhitespaces("no Pods here");
         assertThat(outcomes(lastDrill()).get("tight/files.pod")).startsWith("not-checked");
     }
+
+    @Test
+    @Order(5)
+    void aSecondServerOfTheSameKindInAPodIsNotCalledChecked() {
+        Bank.createTwoServers(lab, "two");
+        lab.exec(
+                "two",
+                "two",
+                "bank transfer & while [ ! -e /tmp/transferring ] && kill -0 $!; do sleep 1; done; kill $!");
+        run("backup", "create", "--volumes");
+        run("backup", "drill", "--workloads=two");
+        assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: further-server files-started");
+
+        lab.kubectl("annotate", "pod", "two", "-n", "two", "jangada.dev/pause=false");
+        run("backup", "create", "--volumes");
+        run("backup", "drill", "--workloads=two");
+        assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: not-in-dump dump-loaded");
+    }
 }

@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Waits for the application in a drill's Pod, and checks its data. Throws as {@link DrillPod} does. */
@@ -99,14 +101,17 @@ final class DataCheck {
         }
         for (DatabaseKind server : servers) {
             JsonNode container = workload.containerOf(server);
+            List<StoredDatabase> stored = databases.stream()
+                    .filter(database -> database.kind() == server)
+                    .toList();
             checkServer(
                     server,
-                    databases.stream()
-                            .filter(database -> database.kind() == server)
+                    stored.stream()
                             .flatMap(database -> database.identity().isEmpty()
                                     ? workload.pathIn(container, database.claim(), database.path()).stream()
                                     : Stream.of(database.identity()))
                             .toList());
+            checkFurtherServers(container, stored);
         }
         databases.stream()
                 .filter(database -> database.kind() == DatabaseKind.SQLITE)
@@ -115,6 +120,23 @@ final class DataCheck {
             statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
         }
         runUserCommand();
+    }
+
+    /** The containers of a Pod share their ports, so a login in another one may reach the first server again. */
+    private void checkFurtherServers(JsonNode first, List<StoredDatabase> stored) {
+        Map<Boolean, List<StoredDatabase>> isInFirst =
+                stored.stream().collect(Collectors.partitioningBy(database -> workload.mounts(first, database)));
+        for (StoredDatabase other : isInFirst.get(false)) {
+            if (isInFirst.get(true).stream().noneMatch(other::isCopyOf)
+                    && workload.mainContainers().stream().anyMatch(container -> workload.mounts(container, other))) {
+                awaitReady();
+                statements.unknown(
+                        WorkloadMessage.FURTHER_SERVER,
+                        other.kind().title(),
+                        other.claim(),
+                        first.path("name").asText());
+            }
+        }
     }
 
     /** Loads a dump into the server that has started on empty volumes, and checks it. */

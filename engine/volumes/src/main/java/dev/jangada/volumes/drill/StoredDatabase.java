@@ -36,6 +36,11 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
     private static final int SQLITE_MIN_PAGE_BYTES = 512;
     private static final Pattern SQLITE_NAME = Pattern.compile("(?s).+\\.(db|sqlite3?)");
 
+    /** Whether both have the same identity, as a server and its base backup do. */
+    boolean isCopyOf(StoredDatabase other) {
+        return !identity.isEmpty() && identity.equals(other.identity);
+    }
+
     /** The databases that a drill can check in the volumes of a workload. */
     static List<StoredDatabase> find(StoredWorkload workload, VolumeStore store) {
         var found = new ArrayList<StoredDatabase>();

@@ -164,6 +164,10 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
                 .orElseThrow();
     }
 
+    boolean mounts(JsonNode container, StoredDatabase database) {
+        return pathIn(container, database.claim(), database.path()).isPresent();
+    }
+
     /** Where a container has a path of a PVC; empty if it does not mount that part of the volume, or if a variable names the part. */
     Optional<String> pathIn(JsonNode container, String claim, String path) {
         Map<String, String> claims = Pods.claims(pod);

@@ -123,6 +123,12 @@ public final class WorkloadDrill {
             // A recovery would load the dump instead of trusting such files.
             if (!workload.files().isEmpty() && (dump.isEmpty() || !workload.isLive())) {
                 attempt(statements, () -> startFiles(workload, limit, statements));
+            } else {
+                workload.files().forEach((claim, backup) -> {
+                    if (backup.summary().isUnprotected()) {
+                        statements.unknown(WorkloadMessage.NOT_IN_DUMP, claim);
+                    }
+                });
             }
             dump.ifPresent(found -> loadDump(workload, found, limit, statements));
         });
