@@ -698,7 +698,7 @@
         <test.excluded.root>none-needs-too-much</test.excluded.root>
       </properties>
     </profile>
-    <!-- The tests that run the real Kubespray, from the checkout in -Dkubespray=DIR. They need root and take about three hours. -->
+    <!-- The tests that run the real Kubespray, from the checkout in -Dkubespray=DIR. They need root. -->
     <profile>
       <id>kubespray</id>
       <properties>

@@ -37,6 +37,9 @@ record Placement(List<Shard> shards) {
         if (test.isFull()) {
             return "[full]";
         }
+        if (test.needsKubespray()) {
+            return "[kubespray]";
+        }
         if (test.needsOnlyJava()) {
             return "[core]";
         }

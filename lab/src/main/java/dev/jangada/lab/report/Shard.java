@@ -21,7 +21,9 @@ record Shard(Kind kind, String name, List<String> classes) {
         SLICES,
         SHARDS,
         /** Has the tests of its classes that are tagged {@code full}. The other kinds have their other long tests. */
-        FULL
+        FULL,
+        /** Has the tests that are tagged {@code kubespray}. */
+        KUBESPRAY
     }
 
     /** All groups, in the order of the file. */
@@ -62,6 +64,9 @@ record Shard(Kind kind, String name, List<String> classes) {
     /** Whether one of the entries selects a test. A class that could not be loaded has unknown tags, so every entry that names it does. */
     boolean has(String entry, TestMethod test) {
         return names(entry, test.className())
-                && (test.isUnknown() || (test.needsShard() && test.isFull() == (kind == Kind.FULL)));
+                && (test.isUnknown()
+                        || (test.needsShard()
+                                && test.isFull() == (kind == Kind.FULL)
+                                && test.needsKubespray() == (kind == Kind.KUBESPRAY)));
     }
 }

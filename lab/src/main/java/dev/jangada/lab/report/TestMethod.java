@@ -43,9 +43,13 @@ record TestMethod(String className, String name, Set<String> tags) {
         return tags.contains("full");
     }
 
+    boolean needsKubespray() {
+        return tags.contains("kubespray");
+    }
+
     /** Whether only a {@link Shard} runs it. */
     boolean needsShard() {
-        return (isLong() || isFull()) && !tags.contains("kubespray");
+        return isLong() || isFull() || needsKubespray();
     }
 
     boolean needsOnlyJava() {

@@ -160,8 +160,8 @@ public final class TestSummary {
 
     /** Why the tags of a test keep it out of this run. */
     private Optional<String> leftOut(TestMethod test) {
-        if (test.tags().contains("kubespray")) {
-            return Optional.of("need a checkout of Kubespray: see -Pkubespray in CONTRIBUTING.md");
+        if (test.needsKubespray() && scope != Scope.SHARD) {
+            return Optional.of("need a checkout of Kubespray: see .ci/shard in CONTRIBUTING.md");
         }
         if (test.isFull() && scope != Scope.SHARD) {
             return Optional.of("belong to the full run: see .ci/shard in CONTRIBUTING.md");

@@ -23,7 +23,7 @@ final class PassedTest {
         var _ = run("""
                 git init -q; git config user.name test; git config user.email test@example.com
                 mkdir .ci lab bin; cp "$root"/.ci/{run,shard,shards.sh,release} .ci; echo '# Passed' >.ci/passed
-                printf '[core]\\ncore ATest\\n[slices]\\none BTest\\ntwo CTest helm\\n[full]\\nlong DTest\\n' >.ci/shards
+                printf '[core]\\ncore ATest\\n[slices]\\none BTest\\ntwo CTest helm\\n[full]\\nlong DTest\\n[kubespray]\\nlife ETest\\n' >.ci/shards
                 for name in mvnw run-tests .ci/lint lab/{prefetch,prerequisites}; do echo '#!/bin/sh' >$name; chmod +x $name; done
                 printf '#!/bin/sh\\necho "summary of $2"; [ -z "$FAILS" ]' >lab/test-summary
                 printf '#!/bin/sh\\necho "${USER_ID:-0}"' >bin/id; chmod +x lab/* bin/*
@@ -118,8 +118,11 @@ final class PassedTest {
         CommandResult refused = run(release);
 
         assertThat(refused.exit()).isOne();
-        assertThat(refused.stderr()).endsWith(".ci/shard one long\n");
-        assertThat(run(".ci/shard one long; printf '#!/bin/sh\\nexit 7' >mvnw; " + release)
+        assertThat(refused.stderr()).endsWith(".ci/shard one long life\n");
+        assertThat(run(".ci/shard life").stderr()).contains("JANGADA_LAB_KUBESPRAY", "Failed: life");
+        assertThat(run("touch bin/cluster.yml; " + COMMIT
+                                + "; JANGADA_LAB_KUBESPRAY=bin .ci/shard one long life; printf '#!/bin/sh\\nexit 7' >mvnw; "
+                                + release)
                         .exit())
                 .as("the build begins")
                 .isEqualTo(7);

@@ -24,8 +24,7 @@ final class PlacementTest {
     void aClassCanHaveTestsInASliceAndInAShard() {
         TestMethod quick = test("S3Test", "lab", "short");
 
-        assertThat(placement.mistakes(List.of(model, sample, matrix, quick, test("RealTest", "root", "kubespray"))))
-                .isEmpty();
+        assertThat(placement.mistakes(List.of(model, sample, matrix, quick))).isEmpty();
         assertThat(placement.of(sample)).extracting(Shard::name).containsExactly("storage");
         assertThat(placement.of(matrix)).extracting(Shard::name).containsExactly("faults");
         assertThat(placement.of(quick)).isEmpty();
@@ -39,10 +38,12 @@ final class PlacementTest {
                         matrix,
                         test("NewTest", "root"),
                         test("SlowTest", "long"),
+                        test("S3Test", "kubespray"),
                         test("ModelTest", "long", "full"))))
                 .containsExactly(
                         "a.NewTest has long tests, so [slices] or [shards] of .ci/shards must name it once",
                         "a.SlowTest has long tests, so [core] of .ci/shards must name it once",
+                        "a.S3Test has long tests, so [kubespray] of .ci/shards must name it once",
                         "a.ModelTest has full tests, so [full] of .ci/shards must name it once");
     }
 

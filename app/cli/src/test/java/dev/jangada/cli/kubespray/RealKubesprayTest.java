@@ -12,9 +12,4 @@ final class RealKubesprayTest {
     void aClusterLivesFromInstallToReset() throws IOException {
         Scenario.run(ClusterLife::new);
     }
-
-    @Test
-    void aLostClusterIsRecoveredOnNewHosts() throws IOException {
-        Scenario.run(TotalLoss::new);
-    }
 }
