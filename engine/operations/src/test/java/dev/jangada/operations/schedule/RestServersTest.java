@@ -106,7 +106,8 @@ class RestServersTest {
                         stored.cluster(),
                         stored.cluster().settings().copies().getFirst(),
                         Locale.ENGLISH,
-                        stored::repository);
+                        stored::repository,
+                        /* isPaused= */ false);
                 try (var report = new RunReport(stored.cluster(), Locale.ENGLISH)) {
                     RunStatus status = new PartRunner(
                                     stored.cluster(), Locale.ENGLISH, Optional.empty(), report, _ -> {})
