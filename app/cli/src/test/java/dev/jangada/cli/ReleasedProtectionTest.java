@@ -25,7 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -33,16 +35,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code src/test/released/make-protected} made the files with that version, and says what they are.
  */
 @Tag("long")
+@ParameterizedClass
+@CsvSource({"v4, 2026-12-31T00:14:00Z, 10.185.90.10", "v5, 2027-01-01T15:04:00Z, 10.163.164.10"})
 class ReleasedProtectionTest {
 
-    private static final Path RELEASED = Path.of("src/test/released/v4");
     private static final String STATE = "state/jangada/fleets/a63f89e5/shop";
     private static final String SETTINGS = "config/jangada/clusters/shop/jangada.yaml";
     private static final String PASSPHRASE = "config/jangada/shop.passphrase";
     private static final String COPY_PASSPHRASE = "config/jangada/shop.copy-0fa044f9.passphrase";
 
     /** A copy's retention reads the times of files, which Git does not keep. */
-    private static final FileTime WRITTEN = FileTime.from(Instant.parse("2026-12-31T00:14:00Z"));
+    private final FileTime written;
+
+    private final Path folder;
+    private final String apiServer;
 
     private Path home;
     private Path state;
@@ -50,17 +56,23 @@ class ReleasedProtectionTest {
     /** The five backups, oldest first, with their IDs in the first repository. */
     private List<String> backups;
 
+    ReleasedProtectionTest(String version, Instant written, String apiServer) {
+        this.folder = Path.of("src/test/released", version);
+        this.written = FileTime.from(written);
+        this.apiServer = apiServer;
+    }
+
     @BeforeEach
     void copy(@TempDir Path target) throws IOException {
         home = target;
         var folders = new UserFolders(environment(home));
-        for (Path file : ReleasedFolder.files(RELEASED)) {
+        for (Path file : ReleasedFolder.files(folder)) {
             String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-            if (file.startsWith(RELEASED.resolve("config"))) {
+            if (file.startsWith(folder.resolve("config"))) {
                 // The machine has no access to the hosts.
                 content = content.replaceAll("(?m)^hosts:\n(  .*\n)*", "").replace("/srv/released", home.toString());
             }
-            write(home.resolve(RELEASED.relativize(file)), content);
+            write(home.resolve(folder.relativize(file)), content);
         }
         // The name of the state folder depends on the path of the settings.
         state = new UserFleet(folders).member(Optional.of("shop")).stateFolder(folders);
@@ -101,6 +113,20 @@ class ReleasedProtectionTest {
         assertCopyIsWhole(lines("truth/backups-in-copy"));
         assertThat(output("repository check --read-data")).contains("intact");
         assertThat(output("repository check --read-data -r copy1")).contains("intact");
+    }
+
+    /** 1.0.0 had no record of snapshots. */
+    @Test
+    void theRecordOfSnapshotsKnowsADeletedBackup() throws IOException {
+        useCheapKeys();
+        for (Path file : ReleasedFolder.files(home.resolve("repository/snapshots"))) {
+            if (String.valueOf(file.getFileName()).startsWith(backups.getFirst())) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(status().path("findings").findValuesAsText("code").contains("snapshots-vanished"))
+                .isEqualTo(Files.exists(folder.resolve("repository/record")));
     }
 
     @Test
@@ -162,7 +188,7 @@ class ReleasedProtectionTest {
         // The file counts only if it is newer than the audit record.
         write(
                 lag,
-                attempt.put("attemptedAt", WRITTEN.toString())
+                attempt.put("attemptedAt", written.toString())
                         .put("good", false)
                         .toString());
         assertThat(status().at(row + "/state").asText()).isEqualTo("failing");
@@ -190,7 +216,7 @@ class ReleasedProtectionTest {
                         && line.contains(home.resolve(location).toString()));
         assertThat(machine.resolve(SETTINGS).resolveSibling("kubeconfig"))
                 .content()
-                .contains("https://10.185.90.10:6443", "client-key-data");
+                .contains("https://" + apiServer + ":6443", "client-key-data");
         CliResult verified = run(machine, "backup verify --volumes");
         assertThat(verified.code()).as(verified.err()).isZero();
         assertThat(verified.out()).contains("volume data is intact");
@@ -294,18 +320,18 @@ class ReleasedProtectionTest {
                 home.resolve("state").toString());
     }
 
-    private static void write(Path file, String content) throws IOException {
+    private void write(Path file, String content) throws IOException {
         PrivateFiles.createDirectories(file.resolveSibling(""));
         Files.writeString(file, content, StandardCharsets.ISO_8859_1);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        Files.setLastModifiedTime(file, WRITTEN);
+        Files.setLastModifiedTime(file, written);
     }
 
-    private static List<String> lines(String file) throws IOException {
-        return Files.readAllLines(RELEASED.resolve(file));
+    private List<String> lines(String file) throws IOException {
+        return Files.readAllLines(folder.resolve(file));
     }
 
-    private static JsonNode released(String file) throws IOException {
-        return Json.mapper().readTree(RELEASED.resolve(file).toFile());
+    private JsonNode released(String file) throws IOException {
+        return Json.mapper().readTree(folder.resolve(file).toFile());
     }
 }
