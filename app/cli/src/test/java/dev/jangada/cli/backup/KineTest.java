@@ -118,7 +118,11 @@ final class KineTest {
             for (String file : List.of("state.db", "token")) {
                 server.copy(Path.of(procedure.path("directory").asText(), file), "/root/jangada-recovery/" + file);
             }
-            procedure.at("/steps/2/commands").forEach(command -> host.shell(command.asText()));
+            procedure.path("steps").findValues("commands").stream()
+                    .filter(commands -> commands.toString().contains("state.db"))
+                    .findFirst()
+                    .orElseThrow()
+                    .forEach(command -> host.shell(command.asText()));
             server.awaitKey("/registry/configmaps/shop/written-last");
         }
     }
