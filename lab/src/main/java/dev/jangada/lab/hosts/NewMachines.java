@@ -38,6 +38,12 @@ public final class NewMachines implements AutoCloseable {
             kubeadm.prepare(node, files, false);
             files.enable("containerd");
         });
+        // Each release of kubeadm pulls another version of this image, and the hosts have no registry.
+        hosts.values().forEach(host -> host.shell("""
+        systemctl start containerd
+        wanted=$(kubeadm config images list --kubernetes-version="$(kubeadm version --output=short)" | grep /pause:)
+        [ "$wanted" = %1$s ] || ctr --namespace k8s.io images tag %1$s "$wanted"
+        """.formatted(ContainerStore.PAUSE)));
     }
 
     /** The hosts, in the order of their numbers. */
@@ -63,8 +69,7 @@ public final class NewMachines implements AutoCloseable {
     /** Makes an image of {@code lab/parts} available on all hosts, which have no registry. */
     public void importImage(String part) {
         String archive = launcher.share(part);
-        hosts().forEach(host ->
-                host.shell("systemctl start containerd; ctr --namespace k8s.io images import --local " + archive));
+        hosts().forEach(host -> host.shell("ctr --namespace k8s.io images import --local " + archive));
     }
 
     /** Installs a cluster with the defaults of kubeadm on the first host. */
