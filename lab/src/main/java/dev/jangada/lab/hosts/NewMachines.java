@@ -40,10 +40,10 @@ public final class NewMachines implements AutoCloseable {
         });
         // Each release of kubeadm pulls another version of this image, and the hosts have no registry.
         hosts.values().forEach(host -> host.shell("""
-        systemctl start containerd
-        wanted=$(kubeadm config images list --kubernetes-version="$(kubeadm version --output=short)" | grep /pause:)
-        [ "$wanted" = %1$s ] || ctr --namespace k8s.io images tag %1$s "$wanted"
-        """.formatted(ContainerStore.PAUSE)));
+                systemctl start containerd
+                wanted=$(kubeadm config images list --kubernetes-version="$(kubeadm version --output=short)" | grep /pause:)
+                [ "$wanted" = %1$s ] || ctr --namespace k8s.io images tag %1$s "$wanted"
+                """.formatted(ContainerStore.PAUSE)));
     }
 
     /** The hosts, in the order of their numbers. */
