@@ -133,6 +133,8 @@ class NewHostsTest {
                     first.shell("kubeadm token create --kubeconfig=/etc/kubernetes/admin.conf --print-join-command")
                                     .strip()
                             + " " + NewMachines.PREFLIGHT);
+            // Newer releases of kubeadm return before the kubelet has registered.
+            var _ = first.shell(KUBECTL + "wait --for=create --timeout=300s node/fresh3");
             assertThat(first.shell(KUBECTL + "wait --for=condition=Ready --timeout=300s --output=name nodes --all")
                             .lines())
                     .containsExactlyInAnyOrder("node/node1", "node/node2", "node/fresh3");
