@@ -179,7 +179,9 @@ public final class VerifyBackup implements AutoCloseable {
         boolean mayHaveVolumes = request.volumes() == VolumeDepth.READ
                 || !catalog.runs(Optional.of(backup.cluster())).isEmpty();
         VolumeNeeds needs = mayHaveVolumes ? point.needs() : VolumeNeeds.NONE;
-        Optional<Problem> missing = point.missing().problem(repository.location());
+        Optional<Problem> missing = point.missing()
+                .problem(repository.location())
+                .or(() -> mayHaveVolumes ? point.lostRecord(cluster.hints()::command) : Optional.empty());
         boolean isNeeded = !needs.volumes().isEmpty() || missing.isPresent();
         boolean readsVolumes = isNeeded && request.volumes() == VolumeDepth.READ;
         if (missing.isPresent() && !readsVolumes) {
@@ -196,7 +198,7 @@ public final class VerifyBackup implements AutoCloseable {
             volumes = new Volumes(
                     Volumes.State.READ,
                     read.bytesRead(),
-                    missingInCluster(catalog).or(read::damage),
+                    missingInCluster(catalog).or(read::damage).or(() -> missing),
                     affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
         } else if (isNeeded) {
             volumes = unread(needs, missing);

@@ -3,7 +3,9 @@ package dev.jangada.operations.catalog;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.maintenance.VolumeHistory;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Something that can be restored: a backup, or the moments of a period in the change log. It comes from a {@link RepositoryCatalog}. */
@@ -56,6 +59,25 @@ public final class RestorePoint {
     /** The volume backups that a restore should use according to the run records, and that no longer exist. */
     public MissingVolumes missing() {
         return catalog.missing(List.of(this));
+    }
+
+    /**
+     * Why it is unknown whether anything is {@link #missing}: the record of snapshots is lost, so the run record of this backup may have
+     * vanished with its volume data.
+     *
+     * @param command writes a command that leads to the repository
+     */
+    public Optional<Problem> lostRecord(Function<String[], String> command) {
+        if (catalog.runs(Optional.of(backup.cluster())).stream()
+                .anyMatch(run -> run.origin().belongsTo(backup))) {
+            return Optional.empty();
+        }
+        SnapshotLosses losses = catalog.repository().record().losses();
+        return losses.isRecordLost()
+                ? new RecordedSnapshots(catalog.repository())
+                        .describe(losses, SnapshotLosses.NONE)
+                        .problem(command)
+                : Optional.empty();
     }
 
     /** A point whose date was too early can refer to volume data that had expired before the point existed. That is no loss. */

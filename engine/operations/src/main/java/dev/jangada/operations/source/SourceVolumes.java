@@ -18,6 +18,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -195,6 +196,18 @@ public record SourceVolumes(
         OpenDamage known = OpenDamage.read(repository);
         var holds = new VolumeHolds(catalog.all(), List.of());
         var warnings = new ArrayList<>(aboutTime(volumes));
+        List<String> inherited = volumes.stream()
+                .filter(volume -> !(asOf instanceof AsOf.OfBackup(Backup backup)
+                        && volume.origin().belongsTo(backup)))
+                .map(volume -> volume.name().toString())
+                .toList();
+        if (!inherited.isEmpty() && repository.record().losses().isRecordLost()) {
+            warnings.add(new Problem(
+                    ExitCode.DONE,
+                    SourceMessage.VOLUME_DATA_MAY_BE_OLDER,
+                    repository.location(),
+                    MissingVolumes.some(inherited)));
+        }
         for (VolumeBackup volume : volumes) {
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
                 warnings.add(new Problem(

@@ -372,6 +372,39 @@ class DamageTest {
     }
 
     @Test
+    void withoutTheRecordOfSnapshotsVolumeDataIsNotCalledIntact() throws IOException {
+        Backup first = stored.backUpWith(0, "db");
+        Backup last = stored.backUpWith(1, "db");
+        stored.lose("db@1");
+        Files.delete(root.resolve("snapshots")
+                .resolve(RepositoryCatalog.of(stored.repository())
+                        .runs(Optional.empty())
+                        .getLast()
+                        .id()
+                        .toString()));
+        try (Stream<Path> files = Files.walk(root.resolveSibling(""))) {
+            for (Path file : files.filter(
+                            path -> Files.isRegularFile(path) && path.toString().contains("/record/"))
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+
+        for (var request : List.of(VerifyBackup.Request.WITHOUT_VOLUMES, VerifyBackup.Request.ALL)) {
+            assertThat(verifyVolumes(last, request).damage()).map(Problem::code).contains("record-lost");
+        }
+        assertThat(verifyVolumes(first, VerifyBackup.Request.WITHOUT_VOLUMES).damage())
+                .isEmpty();
+        var warnings = new ArrayList<Problem>();
+        opened(repository -> SourceVolumes.find(
+                        stored.cluster().moments(),
+                        repository,
+                        new SourceName.StoredBackup(last.id().brief()))
+                .require(new VolumeName("shop", "db"), warnings::add));
+        assertThat(warnings).extracting(Problem::code).contains("volume-data-may-be-older");
+    }
+
+    @Test
     void aRestoreNeverTakesOlderVolumeDataSilently() throws IOException {
         stored.backUpWith(0, "db", "wiki");
         Backup backup = stored.backUpWith(1, "db", "wiki");
