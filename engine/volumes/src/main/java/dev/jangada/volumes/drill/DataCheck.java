@@ -24,12 +24,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Waits for the application in a drill's Pod, and checks its data. Throws as {@link DrillPod} does. */
@@ -124,10 +122,12 @@ final class DataCheck {
 
     /** The containers of a Pod share their ports, so a login in another one may reach the first server again. */
     private void checkFurtherServers(JsonNode first, List<StoredDatabase> stored) {
-        Map<Boolean, List<StoredDatabase>> isInFirst =
-                stored.stream().collect(Collectors.partitioningBy(database -> workload.mounts(first, database)));
-        for (StoredDatabase other : isInFirst.get(false)) {
-            if (isInFirst.get(true).stream().noneMatch(other::isCopyOf)
+        List<StoredDatabase> checked = stored.stream()
+                .filter(database -> workload.mounts(first, database))
+                .toList();
+        for (StoredDatabase other : stored) {
+            if (!checked.contains(other)
+                    && checked.stream().noneMatch(other::isCopyOf)
                     && workload.mainContainers().stream().anyMatch(container -> workload.mounts(container, other))) {
                 awaitReady();
                 statements.unknown(
