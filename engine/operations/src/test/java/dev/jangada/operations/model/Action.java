@@ -40,7 +40,10 @@ enum Action {
         void run(Simulation life) {
             List<Id> backups = List.copyOf(life.model.first.backups.keySet());
             if (backups.size() > 1) {
-                forget(life, List.of(life.anyOf(backups.subList(0, backups.size() - 1))), false);
+                Id chosen = life.anyOf(backups.subList(0, backups.size() - 1));
+                if (!life.tagged.contains(chosen)) {
+                    forget(life, List.of(chosen), false);
+                }
             }
         }
     },

@@ -227,10 +227,12 @@ record Episode(String name, Consumer<Simulation> story) {
         life.expectSuccess(
                 "backup create --tag", Effect.BACKS_UP_VOLUMES, cluster -> Commands.create(cluster, request));
         Id tagged = life.model.first.backups.lastEntry().getKey();
+        life.tagged.add(tagged);
         life.longNights(4);
         assertThat(life.model.first.backups)
                 .as("guarantee 2: a tagged backup stays")
                 .containsKey(tagged);
+        life.tagged.remove(tagged);
         life.expectSuccess("backup pin", Effect.ADDS, cluster -> Commands.pin(cluster, tagged, true));
         life.hasKills = true;
         life.longNights(3);

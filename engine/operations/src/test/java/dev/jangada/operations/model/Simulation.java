@@ -8,6 +8,7 @@ import dev.jangada.operations.model.Model.Effect;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,6 +65,9 @@ final class Simulation implements AutoCloseable {
 
     /** Whether processes are killed now and then. Repairs are not, because the user would repeat them. */
     boolean hasKills;
+
+    /** Tagged backups that the user does not remove by ID. Jangada would permit that, unless they are pinned explicitly. */
+    final Set<Id> tagged = new HashSet<>();
 
     /** Whether a copy in the settings or a drill has failed, which fails no other step. */
     boolean hasOtherAlarm;
