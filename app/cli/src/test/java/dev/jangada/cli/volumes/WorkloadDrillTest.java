@@ -497,7 +497,7 @@ final class WorkloadDrillTest {
         lab.exec(
                 "two",
                 "two",
-                "bank transfer & while [ ! -e /tmp/transferring ] && kill -0 $!; do sleep 1; done; kill $!");
+                "MYSQL_PWD=$(cat /tmp/password) mariadb -u root -e 'CREATE DATABASE shop; CREATE TABLE shop.orders AS SELECT 1 AS id'");
         run("backup", "create", "--volumes");
         run("backup", "drill", "--workloads=two");
         assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: further-server files-started");
