@@ -494,10 +494,10 @@ final class WorkloadDrillTest {
     @Order(5)
     void aSecondServerOfTheSameKindInAPodIsNotCalledChecked() {
         Bank.createTwoServers(lab, "two");
-        lab.exec(
-                "two",
-                "two",
-                "MYSQL_PWD=$(cat /tmp/password) mariadb -u root -e 'CREATE DATABASE shop; CREATE TABLE shop.orders AS SELECT 1 AS id'");
+        String fill =
+                "MYSQL_PWD=$(cat /tmp/password) mariadb -u root -e 'CREATE DATABASE shop; CREATE TABLE shop.orders AS SELECT 1 AS id'";
+        Stream.of("a", "b")
+                .forEach(container -> lab.kubectl("exec", "two", "-n", "two", "-c", container, "--", "sh", "-c", fill));
         run("backup", "create", "--volumes");
         run("backup", "drill", "--workloads=two");
         assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: further-server files-started");
