@@ -15,6 +15,7 @@ import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.store.AsOf;
@@ -141,8 +142,11 @@ public final class BackupListing {
     public BackupCondition inspect(Backup backup) {
         List<Flaw> flaws = recordedFlaws(backup);
         try {
-            if (!catalog.point(backup).missing().isEmpty()) {
+            RestorePoint point = catalog.point(backup);
+            if (!point.missing().isEmpty()) {
                 flaws.add(Flaw.VOLUMES_MISSING);
+            } else if (hasVolumeRuns() && point.mayHaveLostRun()) {
+                flaws.add(Flaw.VOLUMES_UNKNOWN);
             }
         } catch (Problem unreadable) {
             // The objects can still be shown and restored. Reading the volumes reports the reason.

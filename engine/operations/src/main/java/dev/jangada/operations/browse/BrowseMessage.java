@@ -8,5 +8,6 @@ enum BrowseMessage implements Message {
     FLAW_VOLUMES_FAILED,
     FLAW_VOLUMES_DAMAGED,
     FLAW_VOLUMES_MISSING,
+    FLAW_VOLUMES_UNKNOWN,
     FLAW_SHRUNK
 }

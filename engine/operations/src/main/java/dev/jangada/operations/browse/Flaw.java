@@ -16,7 +16,9 @@ public enum Flaw implements Coded {
     /** The newest verification of its volume data found damage. */
     VOLUMES_DAMAGED("volumes-damaged", BrowseMessage.FLAW_VOLUMES_DAMAGED),
     /** Volume data that a restore would use no longer exists. */
-    VOLUMES_MISSING("volumes-missing", BrowseMessage.FLAW_VOLUMES_MISSING);
+    VOLUMES_MISSING("volumes-missing", BrowseMessage.FLAW_VOLUMES_MISSING),
+    /** It has no volume run, and the record of snapshots that would tell whether it had one is lost. */
+    VOLUMES_UNKNOWN("volumes-unknown", BrowseMessage.FLAW_VOLUMES_UNKNOWN);
 
     private final String code;
     private final BrowseMessage label;
@@ -33,7 +35,7 @@ public enum Flaw implements Coded {
 
     /** Whether the backup did not have it when it was made. */
     public boolean isLaterDamage() {
-        return this == VOLUMES_DAMAGED || this == VOLUMES_MISSING;
+        return this == VOLUMES_DAMAGED || this == VOLUMES_MISSING || this == VOLUMES_UNKNOWN;
     }
 
     /** A few words without a period. */

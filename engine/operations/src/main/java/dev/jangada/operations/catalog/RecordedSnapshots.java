@@ -44,6 +44,12 @@ public record RecordedSnapshots(Repository repository) {
         return vanished().problem(command);
     }
 
+    /** What to do if the record of the outer repository is lost; empty if it is not. */
+    public Optional<Problem> lostRecord(Function<String[], String> command) {
+        SnapshotLosses losses = repository.record().losses();
+        return losses.isRecordLost() ? describe(losses, SnapshotLosses.NONE).problem(command) : Optional.empty();
+    }
+
     /** The losses of the volume data, with one entry for each volume, as the damage log has them. */
     public Set<KnownDamage.Loss> volumeLosses() {
         return named(repository

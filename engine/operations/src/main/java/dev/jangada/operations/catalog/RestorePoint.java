@@ -5,7 +5,6 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
-import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.maintenance.VolumeHistory;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
@@ -68,16 +67,14 @@ public final class RestorePoint {
      * @param command writes a command that leads to the repository
      */
     public Optional<Problem> lostRecord(Function<String[], String> command) {
-        if (catalog.runs(Optional.of(backup.cluster())).stream()
-                .anyMatch(run -> run.origin().belongsTo(backup))) {
-            return Optional.empty();
-        }
-        SnapshotLosses losses = catalog.repository().record().losses();
-        return losses.isRecordLost()
-                ? new RecordedSnapshots(catalog.repository())
-                        .describe(losses, SnapshotLosses.NONE)
-                        .problem(command)
-                : Optional.empty();
+        return mayHaveLostRun() ? new RecordedSnapshots(catalog.repository()).lostRecord(command) : Optional.empty();
+    }
+
+    /** Whether there is a {@link #lostRecord}. */
+    public boolean mayHaveLostRun() {
+        return catalog.runs(Optional.of(backup.cluster())).stream()
+                        .noneMatch(run -> run.origin().belongsTo(backup))
+                && catalog.repository().record().losses().isRecordLost();
     }
 
     /** A point whose date was too early can refer to volume data that had expired before the point existed. That is no loss. */

@@ -28,6 +28,7 @@ public enum DrillOperationMessage implements Message {
     BINARY_OPTIONS,
     NO_CPU_LIMIT,
     VOLUMES_MISSING,
+    VOLUMES_UNKNOWN,
     CHECK_KILLED,
     UNKNOWN_HOST,
     DUMPS_NOT_RUN,

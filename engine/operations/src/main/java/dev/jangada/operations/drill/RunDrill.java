@@ -334,10 +334,10 @@ public final class RunDrill implements AutoCloseable {
             return report;
         }
         Runnable onRead = () -> listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.SAMPLING_VOLUMES));
-        String check = cluster.hints().command("jangada", "repository", "check", "--read-data");
         AsOf asOf = moment == null ? new AsOf.OfBackup(backup) : new AsOf.Time(moment.time());
         DrillReport all = report;
-        for (CheckResult result : VolumeCheck.run(repository, backup.cluster(), asOf, check, onRead)) {
+        for (CheckResult result :
+                VolumeCheck.run(repository, backup.cluster(), asOf, cluster.hints()::command, onRead)) {
             all = all.with(result);
         }
         return all;

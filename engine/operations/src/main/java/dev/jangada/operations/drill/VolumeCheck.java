@@ -3,7 +3,9 @@ package dev.jangada.operations.drill;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.drill.report.Check;
 import dev.jangada.drill.report.CheckResult;
+import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 
 /** What a drill says about volume data. */
 final class VolumeCheck {
@@ -30,24 +33,22 @@ final class VolumeCheck {
      * Reads a sample, if there is volume data.
      *
      * @param name the name that the cluster's backups have
-     * @param check the command that shows what damage affects
+     * @param command writes a command that leads to the repository
      * @param onRead runs before data is read
      */
-    static List<CheckResult> run(Repository repository, String name, AsOf asOf, String check, Runnable onRead) {
+    static List<CheckResult> run(
+            Repository repository, String name, AsOf asOf, Function<String[], String> command, Runnable onRead) {
         VolumeSample sample;
         var results = new ArrayList<CheckResult>();
         try {
             repository.nested().ifPresent(_ -> onRead.run());
+            Optional<CheckResult> loss = loss(repository, name, asOf, command);
+            if (loss.isPresent()) {
+                return List.of(loss.get());
+            }
             if (asOf instanceof AsOf.OfBackup(Backup backup)) {
-                var store = new VolumeStore(repository);
-                Optional<VolumeRuns.Entry> run = store.runs().of(backup);
-                long missing =
-                        RepositoryCatalog.of(repository).point(backup).missing().count();
-                if (missing > 0) {
-                    return List.of(CheckResult.failed(
-                            Check.VOLUMES, DrillOperationMessage.VOLUMES_MISSING, missing, repository.location()));
-                }
-                run.map(store.runs()::read).ifPresent(found -> addGaps(found, results));
+                VolumeRuns runs = new VolumeStore(repository).runs();
+                runs.of(backup).map(runs::read).ifPresent(found -> addGaps(found, results));
             }
             sample = VolumeSample.read(repository, name, asOf, new Random());
         } catch (Problem problem) {
@@ -64,7 +65,7 @@ final class VolumeCheck {
                     DrillOperationMessage.VOLUMES_DAMAGED,
                     first.volume().toString(),
                     sample.damage().size() - 1,
-                    check));
+                    command.apply(new String[] {"jangada", "repository", "check", "--read-data"})));
         } else if (sample.total() > 0) {
             results.add(CheckResult.passed(
                     Check.VOLUMES,
@@ -89,6 +90,29 @@ final class VolumeCheck {
                 .forEach(damaged -> results.add(
                         CheckResult.notChecked(Check.VOLUMES, DrillOperationMessage.VOLUMES_NOT_READ, damaged)));
         return results;
+    }
+
+    /** Without this, the sample would come from the older data that a restore finds instead, and pass. */
+    private static Optional<CheckResult> loss(
+            Repository repository, String name, AsOf asOf, Function<String[], String> command) {
+        var catalog = RepositoryCatalog.of(repository);
+        long missing;
+        Optional<Problem> lostRecord;
+        if (asOf instanceof AsOf.OfBackup(Backup backup)) {
+            RestorePoint point = catalog.point(backup);
+            missing = point.missing().count();
+            lostRecord = point.lostRecord(command);
+        } else {
+            missing = catalog.history(name).losses(asOf, asOf).size();
+            lostRecord = new RecordedSnapshots(repository).lostRecord(command);
+        }
+        if (missing > 0) {
+            return Optional.of(CheckResult.failed(
+                    Check.VOLUMES, DrillOperationMessage.VOLUMES_MISSING, missing, repository.location()));
+        }
+        return lostRecord
+                .filter(_ -> repository.nested().isPresent())
+                .map(problem -> CheckResult.failed(Check.VOLUMES, DrillOperationMessage.VOLUMES_UNKNOWN, problem));
     }
 
     private static void addGaps(VolumeRun run, List<CheckResult> results) {

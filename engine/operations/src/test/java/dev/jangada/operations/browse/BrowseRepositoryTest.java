@@ -28,6 +28,8 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -94,6 +96,20 @@ class BrowseRepositoryTest {
         record(Evidence.Kind.VOLUMES, backup, Evidence.Verdict.FAILED);
         assertThat(listing().condition(backup))
                 .isEqualTo(new BackupCondition(BackupState.PARTIAL, List.of(Flaw.VOLUMES_DAMAGED)));
+    }
+
+    @Test
+    void withoutTheRecordOfSnapshotsABackupWithoutAVolumeRunIsPartial() throws IOException {
+        Backup backup = backUp(MONDAY);
+        run(backup, List.of("db"), List.of(), List.of());
+        Backup withoutRun = backUp(TUESDAY);
+        assertThat(listing().inspect(withoutRun).flaws()).isEmpty();
+
+        Files.move(directory.resolve("repository/record"), directory.resolve("lost"));
+
+        assertThat(listing().inspect(backup).flaws()).isEmpty();
+        assertThat(listing().inspect(withoutRun))
+                .isEqualTo(new BackupCondition(BackupState.PARTIAL, List.of(Flaw.VOLUMES_UNKNOWN)));
     }
 
     @Test

@@ -45,7 +45,11 @@ class VolumeCheckTest {
     private final Random random = new Random(Long.getLong("jangada.seed", 1));
 
     private static List<String> results(StoredBackups stored, Backup backup) {
-        return VolumeCheck.run(stored.repository(), CLUSTER, new AsOf.OfBackup(backup), "check", () -> {}).stream()
+        return results(stored.repository(), new AsOf.OfBackup(backup));
+    }
+
+    private static List<String> results(Repository repository, AsOf asOf) {
+        return VolumeCheck.run(repository, CLUSTER, asOf, _ -> "check", () -> {}).stream()
                 .map((CheckResult result) ->
                         result.state().code() + " " + result.message().code())
                 .toList();
@@ -77,6 +81,23 @@ class VolumeCheckTest {
             Repository volumes = stored.repository().nested().orElseThrow();
             volumes.forget(volumes.snapshots().all((_, _) -> {}).keySet());
             assertThat(results(stored, backup)).containsExactly("failed volumes-missing");
+            assertThat(results(stored.repository(), new AsOf.Time(TIME.plusSeconds(60))))
+                    .containsExactly("failed volumes-missing");
+        }
+    }
+
+    @Test
+    void withoutTheRecordOfSnapshotsOlderDataDoesNotPass(@TempDir Path directory) throws IOException {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            Backup first = stored.backUp(TIME);
+            writeVolume(stored, first);
+            Backup withoutRun = stored.backUp(TIME.plusSeconds(86_400));
+            Files.move(directory.resolve("repository/record"), directory.resolve("lost"));
+
+            assertThat(results(stored, first)).containsExactly("passed volumes-sampled");
+            assertThat(results(stored, withoutRun)).containsExactly("failed volumes-unknown");
+            assertThat(results(stored.repository(), new AsOf.Time(withoutRun.time())))
+                    .containsExactly("failed volumes-unknown");
         }
     }
 
@@ -140,7 +161,7 @@ class VolumeCheckTest {
                             skipped,
                             Optional.empty()));
 
-            assertThat(VolumeCheck.run(stored.repository(), CLUSTER, new AsOf.OfBackup(backup), "check", () -> {})
+            assertThat(VolumeCheck.run(stored.repository(), CLUSTER, new AsOf.OfBackup(backup), _ -> "check", () -> {})
                             .getFirst())
                     .isEqualTo(CheckResult.notChecked(
                             Check.VOLUMES,
