@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.playbook;
 
 import dev.jangada.files.AtomicFile;
+import dev.jangada.files.Directories;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.kubespray.toolchain.Toolchain;
@@ -9,6 +10,7 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,15 +119,19 @@ public final class PlaybookRunner {
         var builder = new ProcessBuilder(words).redirectErrorStream(true);
         AnsibleEnvironment.prepare(builder, toolchain.python(), Optional.of(toolchain.kubespray()));
         environment(builder.environment(), folder, plugins, mark);
-        var process = new PlaybookProcess(builder.start(), mark, mask, listener, secrets);
-        running = process;
+        // The path of a socket has about 100 bytes, which a home directory or $TMPDIR can exceed.
+        Path sockets = Files.createTempDirectory(Path.of("/tmp"), "jangada-ssh-");
+        builder.environment().put("ANSIBLE_SSH_CONTROL_PATH_DIR", sockets.toString());
         try {
+            var process = new PlaybookProcess(builder.start(), mark, mask, listener, secrets);
+            running = process;
             if (isStopped) {
                 process.interrupt();
             }
             return process.await();
         } finally {
             running = null;
+            Directories.delete(sockets);
         }
     }
 

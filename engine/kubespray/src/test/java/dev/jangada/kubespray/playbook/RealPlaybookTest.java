@@ -114,6 +114,22 @@ class RealPlaybookTest {
     }
 
     @Test
+    void theSocketsOfSshHaveAShortPrivateDirectoryDuringTheRun() throws IOException {
+        int exit = run("""
+                - hosts: node1
+                  gather_facts: false
+                  tasks:
+                    - shell: stat -c '%%a %%n' {{ lookup('config', 'control_path_dir', plugin_type='connection', plugin_name='ssh') }} >%s/sockets
+                """.formatted(folder), _ -> false);
+
+        assertThat(exit).as(printed.toString()).isZero();
+        String[] found = Files.readString(folder.resolve("sockets")).strip().split(" ");
+        assertThat(found[0]).isEqualTo("700");
+        assertThat(found[1]).hasSizeLessThan(40);
+        assertThat(Path.of(found[1])).doesNotExist();
+    }
+
+    @Test
     void aPromptHoldsThePlayAndARefusalStopsIt() throws IOException {
         var prompts = new CopyOnWriteArrayList<String>();
         int exit = run(PAUSES, prompt -> prompts.add(prompt) && prompts.size() == 1);
