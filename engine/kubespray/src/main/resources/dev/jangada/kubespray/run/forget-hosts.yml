@@ -37,6 +37,10 @@
       raw: "{{ step }} remove_members {{ lost_members | map('quote') | join(' ') }}"
       register: removed
       changed_when: "'removed' in removed.stdout"
+      # etcd refuses during an election, and for some seconds after one.
+      until: removed.rc == 0
+      retries: 5
+      delay: 3
       when: inventory_hostname == etcd_host and lost_members | length > 0
 
     - name: Point kubeconfig files to a running API server
