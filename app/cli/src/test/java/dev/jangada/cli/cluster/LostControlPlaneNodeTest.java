@@ -43,6 +43,12 @@ final class LostControlPlaneNodeTest {
                 () -> new LabException(node + " is still Ready"));
     }
 
+    /** As when etcd elects a leader at that moment. */
+    private static void failFirstRemoval(SystemdHost host) {
+        host.shell(
+                "sed -i '1a case $* in *remove*) ! mkdir /run/refused 2>/dev/null || exit 1 ;; esac' \"$(command -v etcdctl.sh)\"");
+    }
+
     @Test
     void theFirstNodeIsRemovedAndAfterARecoveryTheSecond() throws IOException {
         var kubespray = new FakeKubespray(folder);
@@ -65,11 +71,13 @@ final class LostControlPlaneNodeTest {
 
             hosts.host("node1").cutPower();
             awaitNotReady(third, "node1");
+            failFirstRemoval(second);
             CliResult removed = jangada(kubespray, "cluster remove-node node1");
             assertThat(removed.out())
                     .as(removed.out() + removed.err())
                     .contains("etcd1 at " + first + " is down", "remove-node of lab: done", "etcd_member_name: etcd4")
                     .containsPattern("Nodes +2 of 2 ready");
+            assertThat(second.shell("ls /run")).contains("refused");
             assertThat(third.shell("etcdctl.sh member list")).hasLineCount(2).doesNotContain("etcd1");
             assertThat(third.shell(kubectl + "get nodes --output=name"))
                     .isEqualToIgnoringNewLines("node/node2node/node3");

@@ -23,7 +23,7 @@ remove_members() { # ADDRESS…
     members=$(etcdctl.sh --endpoints="https://127.0.0.1:$port" member list)
     for address; do
       for id in $(echo "$members" | awk -F', ' -v peer="//$address:" 'index($4, peer) {print $1}'); do
-        # etcd answers only after its attempts to reach that member have timed out, which can exceed the default of 5 s.
+        # With a member lost, one slow disk delays the answer, and the default timeout is 5 s.
         etcdctl.sh --endpoints="https://127.0.0.1:$port" --command-timeout=60s member remove "$id"
       done
     done

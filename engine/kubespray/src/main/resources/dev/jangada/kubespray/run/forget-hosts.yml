@@ -37,7 +37,7 @@
       raw: "{{ step }} remove_members {{ lost_members | map('quote') | join(' ') }}"
       register: removed
       changed_when: "'removed' in removed.stdout"
-      # etcd refuses during an election, and for some seconds after one.
+      # An election loses the request, and etcd refuses it for some seconds after a member has reconnected.
       until: removed.rc == 0
       retries: 5
       delay: 3
