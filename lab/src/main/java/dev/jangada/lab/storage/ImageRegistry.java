@@ -22,11 +22,23 @@ public record ImageRegistry(VolumeLab lab) {
         return new ImageRegistry(lab);
     }
 
-    /** Pushes an image of the node as {@code localhost:5000/NAME:1}, which only the registry has then. */
-    public void push(String image, String name) {
-        String push =
-                "ctr --namespace k8s.io images push --local --plain-http %s/%s:1 %s".formatted(ADDRESS, name, image);
+    /**
+     * Pushes an image of {@code lab/parts} as {@code localhost:5000/NAME:1}, which only the registry has then. It gets an ID of its own: since
+     * Kubernetes 1.35, an image that was pulled once no longer counts as present under its other names.
+     */
+    public void push(String part, String name) {
+        String image = "%s/%s:1".formatted(ADDRESS, name);
         SystemdHost host = lab.cluster().host("node1");
+        var _ = host.shell("""
+                set -e
+                cd "$(mktemp -d -p /var/tmp)"
+                tar -xf %s
+                sed -i '1s/^{/{"author":"%s",/' config.json
+                sed -i 's#lab.test/[^"]*#%s#' manifest.json
+                tar -c manifest.json config.json layer.tar | ctr --namespace pushed images import --local --no-unpack -
+                rm -r "$PWD"
+                """.formatted(lab.cluster().share(part), name, image));
+        String push = "ctr --namespace pushed images push --local --plain-http " + image;
         Wait.until(
                 Duration.ofMinutes(2),
                 () -> host.run("sh", "-c", push).exit() == 0,

@@ -75,9 +75,9 @@ final class WorkloadDrillTest {
         PodNetwork.install(lab);
         lab.installDatabases();
         registry = ImageRegistry.start(lab);
-        registry.push(Postgres.IMAGE, "postgres");
-        registry.push(VolumeLab.SHELL_IMAGE, "files");
-        registry.push(VolumeLab.SHELL_IMAGE, "registry");
+        registry.push("postgres-image", "postgres");
+        registry.push("shell-image", "files");
+        registry.push("shell-image", "registry");
         lab.apply(
                 "mail", pod("mail", "localhost:5000/registry:1", "exec nc -ll -p 25 -e sh -c 'head -n 1 >>/tmp/log'"));
         lab.apply(
