@@ -10,7 +10,6 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +119,8 @@ public final class PlaybookRunner {
         AnsibleEnvironment.prepare(builder, toolchain.python(), Optional.of(toolchain.kubespray()));
         environment(builder.environment(), folder, plugins, mark);
         // The path of a socket has about 100 bytes, which a home directory or $TMPDIR can exceed.
-        Path sockets = Files.createTempDirectory(Path.of("/tmp"), "jangada-ssh-");
+        Path sockets = PrivateFiles.createDirectory(
+                Path.of("/tmp", "jangada-ssh-%x".formatted(UUID.randomUUID().getLeastSignificantBits())));
         builder.environment().put("ANSIBLE_SSH_CONTROL_PATH_DIR", sockets.toString());
         try {
             var process = new PlaybookProcess(builder.start(), mark, mask, listener, secrets);
