@@ -6,6 +6,8 @@ import dev.jangada.settings.table.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SettingsEditorTest {
 
@@ -64,6 +66,22 @@ final class SettingsEditorTest {
                   url: /mnt/b
                 """);
         assertThat(new SettingsEditor(TEXT).text()).isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        volumes: true            | volumes: {pause: true, parallel: 2}
+        volumes:/  hooks: true   | volumes:/  hooks: true/  pause: true/  parallel: 2
+        volumes:/  pause: false  | volumes:/  pause: true/  parallel: 2
+        volumes:/  pause:        | volumes:/  pause: true/  parallel: 2
+        """)
+    void commentsAlsoStayIfABooleanOrNumberIsSet(String before, String after) {
+        String file = "# Production\n%s\n# Two weeks\nretention: {keepDaily: 14}\n";
+        var editor = new SettingsEditor(file.formatted(before.replace('/', '\n')));
+
+        editor.section(Setting.VOLUMES).put("pause", true).put("parallel", 2);
+
+        assertThat(editor.text()).isEqualTo(file.formatted(after.replace('/', '\n')));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.jangada.settings.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class YamlRewrite {
      * The text with the wanted content. A key that is gone becomes a comment; a value that has changed is overwritten. If that does not
      * result in exactly this content, as in a file that is written like JSON, the text is rewritten without comments.
      *
-     * @param wanted a map in which every scalar is a string, as in {@link YamlSpan#value}
+     * @param wanted a map like {@link YamlSpan#value}; a number or boolean equals its text, and is written without quotes
      */
     public static String to(String text, JsonNode wanted) {
         try {
@@ -74,7 +75,8 @@ public final class YamlRewrite {
                 replace(place.children().get(i), wanted.get(i));
             }
         } else {
-            edits.add(new Edit(place.start(), place.end(), YamlInsertions.flow(wanted)));
+            String gap = place.end() > place.start() ? "" : " ";
+            edits.add(new Edit(place.start(), place.end(), gap + YamlInsertions.flow(wanted)));
         }
     }
 
@@ -134,6 +136,6 @@ public final class YamlRewrite {
         }
         return isSameList(old, wanted)
                 ? IntStream.range(0, old.size()).allMatch(i -> isSame(old.get(i), wanted.get(i)))
-                : old.equals(wanted);
+                : old.equals(wanted.isBoolean() || wanted.isNumber() ? TextNode.valueOf(wanted.asText()) : wanted);
     }
 }
