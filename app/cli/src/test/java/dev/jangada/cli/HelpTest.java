@@ -305,13 +305,22 @@ class HelpTest {
         return properties;
     }
 
-    @Test
-    void aProposedCommandGetsTheRepositoryOnlyIfItHasThatOption() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--repository",
+                "--password-file",
+                "--password-command",
+                "--repository-ca-file",
+                "--no-cache",
+                "--retry-lock"
+            })
+    void aProposedCommandGetsOnlyTheRepositoryOptionsThatItHas(String option) {
         assertThat(commands()
                         .filter(command -> command.getSubcommands().isEmpty())
                         .map(CommandLine::getCommandSpec)
-                        .filter(command -> RepositoryAccessOptions.isPartOf(command.qualifiedName())
-                                == (command.findOption("--repository") == null))
+                        .filter(command -> RepositoryAccessOptions.isPartOf(command.qualifiedName(), option)
+                                == (command.findOption("--repository") == null || command.findOption(option) == null))
                         .map(command -> command.qualifiedName()))
                 .isEmpty();
     }

@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,11 @@ public final class RepositoryAccessOptions {
     private static final String CA_FILE = "--repository-ca-file";
     private static final String NO_CACHE = "--no-cache";
     private static final String RETRY_LOCK = "--retry-lock";
+
+    /** The options that the commands which write settings lack. */
+    private static final Map<String, Set<String>> LACKING = Map.of(
+            "jangada setup", Set.of(PASSWORD_COMMAND, NO_CACHE, RETRY_LOCK),
+            "jangada config init", Set.of(PASSWORD_COMMAND, CA_FILE, NO_CACHE, RETRY_LOCK));
 
     /** As Go writes durations, which restic's option takes; and as the settings write them. */
     @Option(
@@ -69,9 +76,12 @@ public final class RepositoryAccessOptions {
     private Duration defaultLockWait = Duration.ZERO;
     private @Nullable Cluster cluster;
 
-    /** Whether a command, which begins with {@code jangada}, has these options. */
-    public static boolean isPartOf(String command) {
-        return !WITHOUT_REPOSITORY.matcher(command).lookingAt();
+    /** Whether a command, which begins with {@code jangada}, has one of these options. */
+    public static boolean isPartOf(String command, String option) {
+        return !WITHOUT_REPOSITORY.matcher(command).lookingAt()
+                && LACKING.entrySet().stream()
+                        .noneMatch(lack -> command.startsWith(lack.getKey())
+                                && lack.getValue().contains(option));
     }
 
     /** Sets how long to wait for a locked repository without {@code --retry-lock}; before the repository is opened. */
@@ -115,17 +125,18 @@ public final class RepositoryAccessOptions {
 
     /** The options that the command line has set, as words of a command line; a passphrase is never among them. */
     public List<String> arguments() {
-        return arguments(url, passwordFile, caFile);
+        return options(url, passwordFile, caFile).stream().flatMap(List::stream).toList();
     }
 
-    private List<String> arguments(@Nullable String url, @Nullable Path passwordFile, @Nullable Path caFile) {
-        var words = new ArrayList<String>();
+    /** Each option with its value. */
+    private List<List<String>> options(@Nullable String url, @Nullable Path passwordFile, @Nullable Path caFile) {
+        var words = new ArrayList<List<String>>();
         add(words, "--repository", url);
         add(words, PASSWORD_FILE, passwordFile);
         add(words, PASSWORD_COMMAND, passwordCommand);
         add(words, CA_FILE, caFile);
         if (noCache) {
-            words.add(NO_CACHE);
+            words.add(List.of(NO_CACHE));
         }
         add(words, RETRY_LOCK, retryLock);
         return words;
@@ -133,12 +144,14 @@ public final class RepositoryAccessOptions {
 
     /** A command line to copy that leads to the same settings, cluster and repository. */
     public String followUp(Jangada jangada, String... command) {
-        return jangada.globals().followUp(words(jangada, command, arguments()));
+        return jangada.globals().followUp(words(jangada, command, options(url, passwordFile, caFile)));
     }
 
     /** A command with the repository options that it takes. {@code --accept} gets the first repository, because a copy has its holds from there. */
-    private String[] words(Jangada jangada, String[] command, List<String> options) {
-        Stream<String> repository = isPartOf(String.join(" ", command)) ? options.stream() : Stream.empty();
+    private String[] words(Jangada jangada, String[] command, List<List<String>> options) {
+        Stream<String> repository = options.stream()
+                .filter(option -> isPartOf(String.join(" ", command), option.getFirst()))
+                .flatMap(List::stream);
         if (List.of(command).contains("--accept")
                 && cluster(jangada).repository().copy().isPresent()) {
             RepositoryOpener first = cluster(jangada).repository().forFirst();
@@ -152,7 +165,7 @@ public final class RepositoryAccessOptions {
 
     /** As {@link #followUp}, for any directory. */
     String absoluteFollowUp(Jangada jangada, String... command) {
-        List<String> options = arguments(
+        List<List<String>> options = options(
                 url == null
                                 || !RepositoryLocation.isDirectory(url)
                                 || jangada.globals().settings().copy(url).isPresent()
@@ -165,9 +178,9 @@ public final class RepositoryAccessOptions {
         return jangada.globals().absoluteFollowUp(words(jangada, command, options));
     }
 
-    private static void add(List<String> words, String option, @Nullable Object value) {
+    private static void add(List<List<String>> words, String option, @Nullable Object value) {
         if (value != null) {
-            words.addAll(List.of(option, value.toString()));
+            words.add(List.of(option, value.toString()));
         }
     }
 }
