@@ -142,7 +142,7 @@ public final class Repository implements AutoCloseable {
         this.nested = new NestedRepository(this, nesting);
         this.keys = new Keys(direct, nesting, opening, options);
         this.index = new LazyIndex(files());
-        this.record = new RecordOfSnapshots(recordFiles, files());
+        this.record = new RecordOfSnapshots(recordFiles, files(), this::beginNestedRecord);
         this.nestedRecord = recordFiles
                 .filter(_ -> outer == null)
                 .map(_ -> recordFiles(direct, opening, options, FileKind.VOLUME_RECORD));
@@ -366,6 +366,13 @@ public final class Repository implements AutoCloseable {
     /** Opens the subdirectory with the volume data. Makes no request. */
     Repository inUseBelow(NestedStorage storage) {
         return below(storage, nestedRecord);
+    }
+
+    /** The next volume backup may be days away, and until then nothing could put back what an earlier release removes. */
+    private void beginNestedRecord() {
+        if (nestedRecord.isPresent()) {
+            nesting.active().ifPresent(storage -> inUseBelow(storage).record().begin());
+        }
     }
 
     private Repository below(NestedStorage storage, Optional<RecordFiles> files) {

@@ -41,6 +41,7 @@ public final class RecordOfSnapshots {
 
     private final Optional<RecordFiles> record;
     private final EncryptedFiles snapshots;
+    private final Runnable beforeBeginning;
     private final Set<Id> missed = ConcurrentHashMap.newKeySet();
     private final Map<Id, byte[]> unrecorded = new LinkedHashMap<>();
     private final Runnable flush = this::flush;
@@ -50,8 +51,10 @@ public final class RecordOfSnapshots {
      *
      * @param record empty for a repository that is only read, or is not in use yet
      * @param snapshots the files of the repository
+     * @param beforeBeginning runs before the first checkpoint is saved; its failure is ignored
      */
-    public RecordOfSnapshots(Optional<RecordFiles> record, EncryptedFiles snapshots) {
+    public RecordOfSnapshots(Optional<RecordFiles> record, EncryptedFiles snapshots, Runnable beforeBeginning) {
+        this.beforeBeginning = beforeBeginning;
         this.record = record;
         this.snapshots = snapshots;
     }
@@ -255,6 +258,11 @@ public final class RecordOfSnapshots {
         }
     }
 
+    /** Begins the record of a repository that only earlier releases have written to. Never fails. */
+    public void begin() {
+        record.ifPresent(this::begin);
+    }
+
     /** Begins the record if there is none, before new snapshots can make a loss look like a repository of an earlier release. */
     private synchronized void begin(RecordFiles files) {
         ifPossible(() -> {
@@ -266,6 +274,7 @@ public final class RecordOfSnapshots {
             if (found.losses().isRecordLost()) {
                 files.announce();
             } else if (found.losses().isEmpty() && !files.last().hasCheckpoint()) {
+                ifPossible(beforeBeginning);
                 checkpoint(files, found.existing());
             }
         });

@@ -413,6 +413,20 @@ class RecordOfSnapshotsTest {
     }
 
     @Test
+    void theFirstWriterAlsoRecordsTheVolumeBackupsOfAnEarlierRelease() throws IOException {
+        on("", this::save);
+        Id old = on("", repository -> save(repository.createNested()));
+        delete("record", "volume-record", "status");
+
+        on("", this::save);
+        delete("volumes/snapshots/" + old);
+
+        SnapshotLosses losses =
+                on("", repository -> repository.nested().orElseThrow().record().losses());
+        assertThat(losses.vanished()).containsOnlyKeys(old);
+    }
+
+    @Test
     void theRecordOfTheVolumesOutlastsTheirDirectoryAndFollowsAMigration() throws IOException {
         on("", repository -> save(repository.createNested()));
         Set<Id> moved = on("", repository -> {

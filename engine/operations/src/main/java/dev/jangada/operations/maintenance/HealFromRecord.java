@@ -46,6 +46,8 @@ final class HealFromRecord {
         for (Repository part : RepairRepository.parts(repository)) {
             Set<Id> unreadable = part.damagedSnapshots();
             if (!unreadable.isEmpty() && !part.isAppendOnly()) {
+                // A first record takes the intact file from the cache, which also keeps a copy from supplying it.
+                part.record().begin();
                 Set<Id> replaced = putBack(part, unreadable);
                 part.forget(replaced).ifPresent(warn);
                 unreadable.removeAll(replaced);

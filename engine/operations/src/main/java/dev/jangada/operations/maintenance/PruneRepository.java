@@ -82,7 +82,7 @@ public final class PruneRepository {
     }
 
     /**
-     * Prunes both repositories. If the outer one is damaged or its disk is full, the other is still pruned.
+     * Prunes both repositories. If the outer one is damaged or its disk is full, the other is still pruned, unless snapshots have vanished.
      *
      * @throws Problem if one of them cannot be pruned; damage is recorded first
      */
@@ -151,6 +151,8 @@ public final class PruneRepository {
     /** Prunes the volume repository, if there is one. */
     public Optional<PruneResult> volumes(PruneOptions options, Listener listener) {
         return whileListingTwice(() -> repository.nested().flatMap(volumes -> {
+            // A vanished backup may need volume data that looks unused.
+            var _ = repository.record().requireComplete();
             listener.volumes(volumes.location());
             return listener.isDryRun()
                     ? volumes.prune(options, listener::confirm)

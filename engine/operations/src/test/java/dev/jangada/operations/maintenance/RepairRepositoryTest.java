@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.files.Directories;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.problem.Problem;
@@ -20,12 +21,14 @@ import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repair succeeds only if no damage is left, and replaces a record only if nothing better exists. */
@@ -90,11 +93,17 @@ class RepairRepositoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aDamagedSnapshotFileThatTheCacheStillHasIsReplaced(boolean hasCopy) throws IOException {
+    @CsvSource({"false,true", "true,true", "false,false", "true,false"})
+    void aDamagedSnapshotFileThatTheCacheStillHasIsReplaced(boolean hasCopy, boolean hasRecord) throws IOException {
         Backup backup = stored.backUp(0);
         if (hasCopy) {
             copy();
+        }
+        if (!hasRecord) {
+            for (Path directory :
+                    List.of(root.resolve("record"), root.resolve("status"), root.resolveSibling(".local"))) {
+                Directories.delete(directory);
+            }
         }
         Cluster cluster = hasCopy ? withCopy() : stored.cluster();
         try (Repository cached = cluster.repository().open()) {
@@ -111,6 +120,27 @@ class RepairRepositoryTest {
         assertThat(new Backups(stored.repository()).list(Optional.empty()))
                 .extracting(Backup::original)
                 .containsExactly(backup.id());
+    }
+
+    @Test
+    void noVolumeDataIsPrunedWhileABackupHasVanished() throws IOException {
+        Backup backup = stored.backUpWith(0, "db");
+        stored.backUpWith(1, "db");
+        Path pack = Damages.pack(
+                stored.repository().nested().orElseThrow(),
+                stored.volume("db@0").tree(),
+                "data/file");
+        stored.lose("db@0");
+        Files.delete(root.resolve("snapshots/" + backup.id()));
+
+        assertThatThrownBy(() -> prune(stored.cluster()))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.code()).isEqualTo("snapshots-vanished"));
+        assertThat(pack).exists();
+
+        var _ = RepairRepository.acceptLosses(stored.cluster(), stored.repository());
+        prune(stored.cluster());
+        assertThat(pack).doesNotExist();
     }
 
     @Test
