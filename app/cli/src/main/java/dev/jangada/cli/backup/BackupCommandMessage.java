@@ -77,6 +77,7 @@ enum BackupCommandMessage implements Message {
     PRUNE_RETAINED,
     COPIED,
     COPY_WAS_THERE,
+    COPY_WAS_REPAIRED,
     EXPORT_ONE_FORM,
     EXPORT_MOMENT_FORM,
     EXPORT_EARLIER_REVISION,

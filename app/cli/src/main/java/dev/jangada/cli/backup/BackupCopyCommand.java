@@ -170,8 +170,10 @@ final class BackupCopyCommand implements Callable<Integer> {
 
     private void text(CopiedSnapshot copied) {
         Terminal terminal = jangada.terminal();
+        BackupCommandMessage ifThere =
+                copied.newBlobs() > 0 ? BackupCommandMessage.COPY_WAS_REPAIRED : BackupCommandMessage.COPY_WAS_THERE;
         terminal.say(
-                copied.existed() ? BackupCommandMessage.COPY_WAS_THERE : BackupCommandMessage.COPIED,
+                copied.existed() ? ifThere : BackupCommandMessage.COPIED,
                 copied.source().brief(),
                 copied.copy().brief(),
                 terminal.size(copied.storedBytes()));

@@ -15,6 +15,7 @@ import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.VerifyBackup;
+import dev.jangada.operations.maintenance.CopyRecord;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.check.CheckProgress;
@@ -70,6 +71,9 @@ final class BackupVerifyCommand implements Callable<Integer> {
         volumes(result.volumes(), result.verification().backup());
         if (output.isJson()) {
             json(result);
+        }
+        if (!result.isIntact() && !noEvidence) {
+            CopyRecord.damageFound(use.cluster(jangada), jangada.terminal().locale());
         }
         jangada.terminal().out().flush();
         return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();

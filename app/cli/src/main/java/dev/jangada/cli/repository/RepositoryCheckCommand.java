@@ -12,7 +12,9 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.CopyRecord;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -22,12 +24,14 @@ import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
+import dev.jangada.settings.CopySettings;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.VolumeCatalog;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -106,6 +110,8 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         }
         if (result.isHealed()) {
             jangada.globals().dropDamageAdvice();
+        } else {
+            CopyRecord.damageFound(access.cluster(jangada), terminal.locale());
         }
         return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();
     }
@@ -186,13 +192,32 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         terminal.say(RepositoryCommandMessage.CHECK_UNAFFECTED, whole);
         terminal.out().flush();
         terminal.note(RepositoryCommandMessage.CHECK_DAMAGED, location);
-        report.remedy(location)
-                .ifPresentOrElse(
-                        terminal::warn,
-                        () -> terminal.note(
-                                report.isHealed()
-                                        ? RepositoryCommandMessage.CHECK_HEALED
-                                        : RepositoryCommandMessage.CHECK_REPLACE));
+        advise(location, report);
+    }
+
+    private void advise(String location, CheckReport report) {
+        Terminal terminal = jangada.terminal();
+        Optional<CopySettings> copy = access.cluster(jangada).repository().copy();
+        Optional<Problem> remedy = report.remedy(location);
+        if (remedy.isPresent()) {
+            terminal.warn(
+                    copy.map(named -> CopyAdvice.naming(named, remedy.get())).orElseGet(remedy::get));
+        } else if (report.isHealed()) {
+            terminal.note(
+                    RepositoryCommandMessage.CHECK_HEALED, access.followUp(jangada, "jangada", "backup", "prune"));
+        } else if (copy.isPresent()) {
+            terminal.note(
+                    RepositoryCommandMessage.CHECK_UPDATE_COPY,
+                    jangada.globals()
+                            .followUp(
+                                    "jangada",
+                                    "backup",
+                                    "copy",
+                                    "--to",
+                                    copy.get().name()));
+        } else {
+            terminal.note(RepositoryCommandMessage.CHECK_REPLACE);
+        }
     }
 
     /**

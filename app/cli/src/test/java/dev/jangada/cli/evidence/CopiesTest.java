@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for copies in the settings, on a machine that pulls them and has no cluster. */
 @Tag("long")
@@ -263,9 +265,9 @@ class CopiesTest {
                 writer.fold(time, "jangada test");
             };
             record.accept(1);
-            Set<Path> before = packs();
+            Set<Path> before = packs(first);
             record.accept(2);
-            Set<Path> lost = packs();
+            Set<Path> lost = packs(first);
             lost.removeAll(before);
             record.accept(3);
             run(0, "backup copy --to usb");
@@ -289,17 +291,37 @@ class CopiesTest {
         }
     }
 
-    private Set<Path> packs() throws IOException {
-        try (Stream<Path> files = Files.walk(first.repository().resolve("data"))) {
+    private static Set<Path> packs(RepositoryFixture of) throws IOException {
+        try (Stream<Path> files = Files.walk(of.repository().resolve("data"))) {
             return files.filter(Files::isRegularFile).collect(Collectors.toCollection(HashSet::new));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repository check", "backup verify"})
+    void aCopyInWhichACommandFindsDamageFailsUntilItIsUpdated(String command) throws IOException {
+        run(0, "backup copy");
+        for (Path pack : packs(usb)) {
+            Files.delete(pack);
+        }
+
+        run(4, command + " -r usb");
+
+        assertThat(json(3, "status").at("/protection/second-copy/copies").findValuesAsText("state"))
+                .containsExactly("failing", "on");
+        assertThat(run(3, "status").out()).contains("jangada backup copy --to usb");
+        assertThat(runAsItIs(0, advice(run(4, "repository check -r usb").err())).out())
+                .contains("was stored again");
+        run(0, "status");
+        runAsItIs(0, advice(run(4, "repository check -r usb").err()) + " --yes");
+        run(0, "repository check -r usb --read-data");
     }
 
     @Test
     void aHealedRepositoryIsNotSentBackToTheRepair() throws IOException {
         run(0, "backup copy --to usb");
         Path pack = Collections.max(
-                packs(), Comparator.comparingLong(file -> file.toFile().length()));
+                packs(first), Comparator.comparingLong(file -> file.toFile().length()));
         byte[] bytes = Files.readAllBytes(pack);
         bytes[20] ^= 1;
         Files.delete(pack);
@@ -329,7 +351,7 @@ class CopiesTest {
     void damageLeadsToARepairThatTriesEachCopy() throws IOException {
         run(0, "backup copy");
         remove(usb.repository());
-        for (Path pack : packs()) {
+        for (Path pack : packs(first)) {
             Files.delete(pack);
         }
 

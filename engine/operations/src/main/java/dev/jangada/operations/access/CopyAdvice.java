@@ -3,16 +3,38 @@ package dev.jangada.operations.access;
 import dev.jangada.hosts.CommandLine;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.CopySettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells what to do with a copy, in commands that work in any directory. */
 public record CopyAdvice(UserSettings settings) {
+
+    /** The commands that messages advise for a repository, unless they name one. */
+    private static final Pattern ADVISED_COMMAND = Pattern.compile(
+            "jangada (repository (check|repair|unlock|protect|migrate)|backup (list|show|verify|forget|prune))\\b(?!.* (-r|--repository)\\b)");
+
+    /** Names a copy in the commands that a problem advises. The modules below do not know that a repository is a copy. */
+    public static Problem naming(CopySettings copy, Problem problem) {
+        Remark text = Remark.of(problem);
+        if (!ADVISED_COMMAND.matcher(text.english()).find()) {
+            return problem;
+        }
+        UnaryOperator<String> named = sentence ->
+                ADVISED_COMMAND.matcher(sentence).replaceAll("$0 -r " + Matcher.quoteReplacement(copy.name()));
+        return new Problem(
+                problem,
+                problem.exitCode(),
+                new Remark(text.code(), named.apply(text.english()), named.apply(text.portuguese())));
+    }
     /** Adds to the reason why the first repository cannot be opened how to read its copies, if there are any. */
     Problem useCopy(Problem why, List<CopySettings> copies) {
         if (copies.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.CopyLag;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.problem.ExitCode;
@@ -41,6 +42,28 @@ public record CopyRecord(
         Instant begun,
         Locale locale) {
     private static final int MAX_REMARKS = 10;
+
+    /** Reports damage that a check has found. If the repository is a copy in the settings, it fails on this machine until its next update. */
+    public static void damageFound(Cluster cluster, Locale locale) {
+        cluster.repository()
+                .copy()
+                .ifPresent(copy -> cluster.name().ifPresent(name -> {
+                    String update =
+                            new CopyAdvice(cluster.user().settings()).command("backup", "copy", "--to", copy.name());
+                    String reason = UpkeepMessage.COPY_NEEDS_UPDATE.in(locale, update);
+                    try {
+                        CopyStateFile.in(cluster.stateFolder(), name, copy.name())
+                                .add(new CopyState(
+                                        copy.name(),
+                                        cluster.clock().instant(),
+                                        false,
+                                        CopyLag.NONE,
+                                        Optional.of(reason)));
+                    } catch (Problem problem) {
+                        cluster.notices().warn(problem);
+                    }
+                }));
+    }
 
     /** Returns warnings. */
     List<Problem> ended(CopyBackups.Result result) {

@@ -9,6 +9,7 @@ enum UpkeepMessage implements Message {
     COPY_DAMAGED,
     COPIED_AGAIN,
     COPY_HAS_DAMAGE,
+    COPY_NEEDS_UPDATE,
     VOLUME_NOT_COPIED,
     RUN_NOT_COPIED,
     AUDIT_RECORD_NOT_COPIED,

@@ -15,6 +15,7 @@ import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
+import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CopyBackups;
@@ -23,7 +24,6 @@ import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
@@ -38,18 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of a scheduled run that updates one copy, reads a share of it, and applies its retention rules. No copy depends on another. */
 final class CopySteps implements PartSteps {
-
-    /** The commands that messages advise for a repository, unless they name one. */
-    private static final Pattern ADVISED_COMMAND = Pattern.compile(
-            "jangada (repository (check|repair|unlock|protect|migrate)|backup (list|show|verify|forget|prune))\\b(?!.* (-r|--repository)\\b)");
 
     private final Cluster cluster;
     private final Cluster ofCopy;
@@ -117,20 +110,10 @@ final class CopySteps implements PartSteps {
                 Optional.of(copy.name()), CopyTarget.of(cluster, copy).location(), opener, /* staysOpen= */ true);
     }
 
-    /** The modules below do not know that a repository is a copy, and their commands would work on the first one. */
     @Override
     public Problem explain(Step step, Problem problem) {
-        Remark text = Remark.of(problem);
         boolean mayBeOfSource = step == Step.COPY && !problem.isRepositoryFull();
-        if (mayBeOfSource || !ADVISED_COMMAND.matcher(text.english()).find()) {
-            return problem;
-        }
-        UnaryOperator<String> named = sentence ->
-                ADVISED_COMMAND.matcher(sentence).replaceAll("$0 -r " + Matcher.quoteReplacement(copy.name()));
-        return new Problem(
-                problem,
-                problem.exitCode(),
-                new Remark(text.code(), named.apply(text.english()), named.apply(text.portuguese())));
+        return mayBeOfSource ? problem : CopyAdvice.naming(copy, problem);
     }
 
     /** If this attempt is killed too, the next run reports it after its backup. */
