@@ -8,6 +8,7 @@ public enum VolumeDataMessage implements Message {
     HEAD_AGE,
     HEAD_TIME,
     HEAD_CONSISTENCY,
+    LABEL_DAMAGED,
     HEAD_FILES,
     HEAD_SIZE,
     HEAD_VOLUMES,

@@ -3,6 +3,8 @@ package dev.jangada.cli.volumes.data;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
@@ -79,10 +81,12 @@ public final class VolumesListCommand implements Callable<Integer> {
             }
             List<Backup> backups = RepositoryCatalog.of(repository).backups(volumes.cluster());
             Optional<VolumeRun> run = run(volumes).map(last -> last.only(isShown));
+            OpenDamage known = OpenDamage.read(repository);
+            Predicate<VolumeBackup> isDamaged = volume -> known.has(LossKind.VOLUME_BACKUP, volume.id());
             if (output.isJson()) {
-                json(found, backups, run);
+                json(found, backups, isDamaged, run);
             } else {
-                text(found, backups);
+                text(found, backups, isDamaged);
                 run.ifPresent(this::notes);
             }
             if (claim == null) {
@@ -103,7 +107,7 @@ public final class VolumesListCommand implements Callable<Integer> {
         }
     }
 
-    private void text(List<VolumeBackup> found, List<Backup> backups) {
+    private void text(List<VolumeBackup> found, List<Backup> backups, Predicate<VolumeBackup> isDamaged) {
         Terminal terminal = jangada.terminal();
         if (found.isEmpty()) {
             terminal.note(VolumeDataMessage.NO_VOLUME_BACKUPS, source.createCommand(jangada));
@@ -126,7 +130,9 @@ public final class VolumesListCommand implements Callable<Integer> {
                     claim == null
                             ? TimeFormat.ago(terminal, Duration.between(volume.time(), Instant.now()))
                             : TimeFormat.text(volume.time()),
-                    terminal.text(volume.summary().consistencyLabel()),
+                    isDamaged.test(volume)
+                            ? terminal.text(VolumeDataMessage.LABEL_DAMAGED)
+                            : terminal.text(volume.summary().consistencyLabel()),
                     NumberFormat.getIntegerInstance(terminal.locale())
                             .format(volume.summary().files()),
                     terminal.size(volume.summary().bytes())));
@@ -144,11 +150,14 @@ public final class VolumesListCommand implements Callable<Integer> {
         run.failure().ifPresent(why -> terminal.warn(VolumeDataMessage.RUN_FAILED, run.started(), why.localized()));
     }
 
-    private void json(List<VolumeBackup> found, List<Backup> backups, Optional<VolumeRun> run) throws IOException {
+    private void json(
+            List<VolumeBackup> found, List<Backup> backups, Predicate<VolumeBackup> isDamaged, Optional<VolumeRun> run)
+            throws IOException {
         ObjectNode json = Json.object().put("formatVersion", 1);
         ArrayNode list = json.putArray("volumes");
         found.forEach(volume -> list.add(VolumeDataJson.of(volume)
-                .put("source", SourceVolumes.sourceOf(volume, backups).toString())));
+                .put("source", SourceVolumes.sourceOf(volume, backups).toString())
+                .put("damaged", isDamaged.test(volume))));
         run.ifPresent(last -> json.set("lastRun", VolumeJson.of(last)));
         JsonOutput.print(jangada.terminal(), json);
     }

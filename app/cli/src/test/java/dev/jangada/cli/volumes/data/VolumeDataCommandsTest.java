@@ -585,6 +585,13 @@ class VolumeDataCommandsTest {
                 .as("a reader may stop after the first line")
                 .startsWith("Volume data is damaged");
 
+        assertThat(json(fixture.must("volumes", "list", WIKI, "-o", "json")).findValuesAsText("damaged"))
+                .containsExactlyInAnyOrder("true", "false");
+        assertThat(fixture.must("volumes", "list", WIKI).lines().filter(line -> line.contains(" damaged ")))
+                .singleElement()
+                .asString()
+                .contains(ids.get(0).substring(0, 8));
+
         // The verification of other data does not clear the finding.
         assertThat(fixture.run("backup", "verify", "--volumes").code()).isEqualTo(4);
         assertThat(fixture.suggestions().follow(FindingType.VOLUMES_DAMAGED)).contains(WIKI);
