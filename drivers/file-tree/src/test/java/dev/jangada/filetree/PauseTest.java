@@ -103,7 +103,7 @@ final class PauseTest {
     }
 
     /** The freezer of cgroup v1 and the hierarchy of v2, as far as the machine has them. */
-    private List<String> hierarchies() {
+    List<String> hierarchies() {
         return Stream.of("/sys/fs/cgroup/freezer", "/sys/fs/cgroup/unified", "/sys/fs/cgroup")
                 .filter(path -> node.has(path + "/cgroup.procs"))
                 .toList();
@@ -219,6 +219,25 @@ final class PauseTest {
         assertThat(lab.sh(restored, describe)).isEqualTo(lab.sh(instant.getFirst(), describe));
         awaitWriting(path);
         awaitNothingStaged();
+    }
+
+    /** On cgroup v1, a single request misses a process that is just starting another. */
+    @ParameterizedTest
+    @MethodSource("hierarchies")
+    void aContainerThatKeepsStartingProgramsIsFrozenEveryTime(String hierarchy) {
+        String path = startWriter(hierarchy, "k8s.io/" + MEMBER);
+        node.shell(
+                "for _ in 1 2 3; do setsid -f sh -c 'echo $$ >%s/k8s.io/%s/cgroup.procs; while :; do /missing; done' </dev/null >/dev/null 2>&1; done"
+                        .formatted(group, MEMBER));
+
+        for (int i = 0; i < 30; i++) {
+            try (Pause pause = pause(lab.host, BUDGET)) {
+                assertThat(pause.run(List.of(), Optional.empty(), Duration.ZERO))
+                        .isEmpty();
+            }
+        }
+
+        awaitWriting(path);
     }
 
     @Test

@@ -15,6 +15,7 @@ refuse() {
 
 # The guard is the only process that freezes, so nothing is ever frozen without it. It first moves to the control groups of the first
 # process, where the end of a Job or of a login session does not reach it. While the groups are frozen, it starts no program.
+# cgroup v1 misses a process that is just starting another, so the guard repeats its request for as long as its timer runs.
 guard='
   budget=$1 switch=$2 on=$3 off=$4
   shift 4
@@ -30,6 +31,11 @@ guard='
   exec 6<&0
   timeout -s KILL "$budget" grep -qx done <&6 &
   for group; do echo "$on" >"$group/$switch"; done
+  for group; do
+    while read -r state <"$group/$switch" && [ "$state" = FREEZING ] && read -r _ _ timer _ </proc/$!/stat && [ "$timer" != Z ]; do
+      echo "$on" >"$group/$switch"
+    done
+  done
   result=late
   wait $! && result=whole
   for group; do
