@@ -27,10 +27,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,7 +68,8 @@ public final class BackupForgetter {
      * @param made the ids of the backups that were just made
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
-        Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
+        Set<Id> damaged = ConcurrentHashMap.newKeySet();
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((id, _) -> damaged.add(id));
         // If the clock is behind, rules only keep more.
         Retention retention = retention(snapshots, cluster, now, false);
         var backups = new Backups(repository, Clock.fixed(now, ZoneOffset.UTC));
@@ -80,7 +83,10 @@ public final class BackupForgetter {
                 .toList();
         var held = new HashMap<String, List<KeepReason>>();
         if (!policy.isEmpty()) {
-            EvidenceIndex evidence = evidence(snapshots, now);
+            // A pin whose file is damaged still counts, because a repair writes it again.
+            var withRepairable = new LinkedHashMap<>(snapshots);
+            withRepairable.putAll(repository.record().snapshots(damaged));
+            EvidenceIndex evidence = evidence(withRepairable, now);
             Backups.among(snapshots, cluster).stream()
                     .collect(Collectors.groupingBy(Backup::cluster))
                     .forEach((name, named) -> {

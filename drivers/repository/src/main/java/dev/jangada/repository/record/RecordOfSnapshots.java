@@ -179,8 +179,9 @@ public final class RecordOfSnapshots {
     /** What the record has of some snapshots, whose files may be gone or damaged. */
     public Map<Id, Snapshot> snapshots(Set<Id> ids) {
         var found = new TreeMap<Id, Snapshot>();
-        record.ifPresent(files -> forEachDocument(
-                files.last(), ids, (id, json) -> parse(json).ifPresent(snapshot -> found.put(id, snapshot))));
+        record.filter(_ -> !ids.isEmpty())
+                .ifPresent(files -> forEachDocument(
+                        files.last(), ids, (id, json) -> parse(json).ifPresent(snapshot -> found.put(id, snapshot))));
         return found;
     }
 
