@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.CommandTree;
 import dev.jangada.cli.common.FailureReport;
 import dev.jangada.cli.common.HelpWords;
@@ -99,8 +100,10 @@ public final class Main {
             line.registerConverter(Boolean.class, Main::isOn);
             line.setParameterExceptionHandler(
                     (exception, given) -> UsageErrorReport.print(terminal, exception, List.of(given)));
-            line.setExecutionExceptionHandler((exception, command, result) ->
-                    FailureReport.print(terminal, exception, FailureReport.isVerbose(result)));
+            line.setExecutionExceptionHandler((exception, command, result) -> FailureReport.print(
+                    terminal,
+                    RepositoryAccessOptions.namingCopy(command.getCommandSpec(), exception),
+                    FailureReport.isVerbose(result)));
             int code = execute(line, terminal, HomePaths.in(arguments, terminal.environment()));
             if (code == code(ExitCode.CORRUPT)) {
                 line.<JangadaCommand>getCommand().globals().printDamageAdvice();

@@ -5,12 +5,14 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellHints;
 import dev.jangada.files.LocalPath;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.access.PassphraseSource;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.RepositoryOverrides;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.settings.CopySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -46,7 +49,6 @@ public final class RepositoryAccessOptions {
             "jangada setup", Set.of(PASSWORD_COMMAND, NO_CACHE, RETRY_LOCK),
             "jangada config init", Set.of(PASSWORD_COMMAND, CA_FILE, NO_CACHE, RETRY_LOCK));
 
-    /** As Go writes durations, which restic's option takes; and as the settings write them. */
     @Option(
             names = {"-r", "--repository"},
             paramLabel = "URL",
@@ -99,6 +101,30 @@ public final class RepositoryAccessOptions {
                             words -> followUp(jangada, words), words -> absoluteFollowUp(jangada, words)));
         }
         return cluster;
+    }
+
+    /** If a command has failed in a copy, names that copy in the commands that the failure advises. */
+    public static Throwable namingCopy(CommandSpec command, Throwable failure) {
+        // "backup copy" uses two repositories, and may have failed in the other.
+        if (!(failure instanceof Problem problem) || command.name().equals("copy")) {
+            return failure;
+        }
+        try {
+            return copyOf(command).map(copy -> CopyAdvice.naming(copy, problem)).orElse(problem);
+        } catch (Problem settingsUnreadable) {
+            return problem;
+        }
+    }
+
+    private static Optional<CopySettings> copyOf(CommandSpec spec) {
+        if (spec.userObject() instanceof RepositoryAccessOptions access
+                && access.url != null
+                && access.cluster != null) {
+            return access.cluster.repository().copy();
+        }
+        return spec.mixins().values().stream()
+                .flatMap(mixin -> copyOf(mixin).stream())
+                .findFirst();
     }
 
     private RepositoryOverrides overrides() {
