@@ -146,6 +146,8 @@ public final class KeyMigration {
         if (state == State.IN_USE) {
             RecordOfSnapshots record = outer.nested().orElseThrow().record();
             var _ = record.requireComplete();
+            // A vanished backup may need volume data that looks unused, and would not be moved.
+            var _ = outer.record().requireComplete();
             nesting.own().prepare();
             try (RepositoryLock lock = source.locks().lockShared()) {
                 copyAndVerify(listener);

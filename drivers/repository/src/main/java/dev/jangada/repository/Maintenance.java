@@ -25,6 +25,7 @@ import dev.jangada.repository.repair.IndexRepairer;
 import dev.jangada.repository.write.WriteSettings;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,8 +134,11 @@ record Maintenance(
                     .completeTrees(wanted.values().stream().map(Snapshot::tree).toList(), damaged);
             wanted.values().removeIf(snapshot -> !complete.contains(snapshot.tree()));
             record.copy(wanted.keySet(), record.recording(lock.fence(cached), lock));
-            // Otherwise every reader would still look for the old files.
-            record.remove(wanted.keySet(), () -> {});
+            // Otherwise every reader would still look for the old files. A damaged one stays recorded until it is
+            // deleted.
+            var gone = new HashSet<>(wanted.keySet());
+            gone.removeAll(direct.existing(FileKind.SNAPSHOT, gone).keySet());
+            record.remove(gone, () -> {});
             return wanted.keySet();
         }
     }

@@ -49,6 +49,7 @@ record RepositoryPair(Repository source, Repository target) {
         try (writing) {
             var copier = new SnapshotCopier(
                     source.files(),
+                    source.record(),
                     target.writers().filesUnder(writing),
                     writing,
                     () -> target.writers().index(true),

@@ -27,12 +27,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,8 +66,7 @@ public final class BackupForgetter {
      * @param made the ids of the backups that were just made
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
-        Set<Id> damaged = ConcurrentHashMap.newKeySet();
-        Map<Id, Snapshot> snapshots = repository.snapshots().all((id, _) -> damaged.add(id));
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
         // If the clock is behind, rules only keep more.
         Retention retention = retention(snapshots, cluster, now, false);
         var backups = new Backups(repository, Clock.fixed(now, ZoneOffset.UTC));
@@ -83,10 +80,7 @@ public final class BackupForgetter {
                 .toList();
         var held = new HashMap<String, List<KeepReason>>();
         if (!policy.isEmpty()) {
-            // A pin whose file is damaged still counts, because a repair writes it again.
-            var withRepairable = new LinkedHashMap<>(snapshots);
-            withRepairable.putAll(repository.record().snapshots(damaged));
-            EvidenceIndex evidence = evidence(withRepairable, now);
+            EvidenceIndex evidence = evidence(snapshots, now);
             Backups.among(snapshots, cluster).stream()
                     .collect(Collectors.groupingBy(Backup::cluster))
                     .forEach((name, named) -> {

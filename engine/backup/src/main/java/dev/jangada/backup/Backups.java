@@ -46,12 +46,12 @@ import java.io.InputStream;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -170,7 +170,7 @@ public final class Backups {
         return backups;
     }
 
-    /** The backups of one cluster or of all, oldest first; damaged documents are skipped. */
+    /** The backups of one cluster or of all, oldest first; damaged documents that the record lacks are skipped. */
     public List<Backup> list(Optional<String> cluster) {
         return list(cluster, (id, damaged) -> {});
     }
@@ -201,12 +201,18 @@ public final class Backups {
      */
     public Backup find(String text, Optional<String> cluster, Consumer<Problem> warn) {
         if (text.equals(LATEST)) {
-            List<Problem> damaged = Collections.synchronizedList(new ArrayList<>());
-            Map<Id, Snapshot> snapshots = repository.snapshots().all((id, problem) -> damaged.add(problem));
+            var unknown = new ConcurrentSkipListMap<Id, Problem>();
+            Map<Id, Snapshot> snapshots = repository.snapshots().all(unknown::put);
+            unknown.keySet().removeIf(snapshots::containsKey);
             List<Backup> backups = among(snapshots, cluster);
             TrustedTime time = time(backups);
             Backup latest = new LatestBackup(
-                            repository.location(), cluster, backups, damaged, time, isDamaged(snapshots, time))
+                            repository.location(),
+                            cluster,
+                            backups,
+                            List.copyOf(unknown.values()),
+                            time,
+                            isDamaged(snapshots, time))
                     .find(warn);
             holds(snapshots, latest.cluster())
                     .history()

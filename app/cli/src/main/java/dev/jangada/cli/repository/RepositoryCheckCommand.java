@@ -205,6 +205,10 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         } else if (report.isHealed()) {
             terminal.note(
                     RepositoryCommandMessage.CHECK_HEALED, access.followUp(jangada, "jangada", "backup", "prune"));
+        } else if (report.hasDamagedSnapshotFile()) {
+            terminal.note(
+                    RepositoryCommandMessage.CHECK_REPAIR_SNAPSHOTS,
+                    access.followUp(jangada, "jangada", "repository", "repair"));
         } else if (copy.isPresent()) {
             terminal.note(
                     RepositoryCommandMessage.CHECK_UPDATE_COPY,

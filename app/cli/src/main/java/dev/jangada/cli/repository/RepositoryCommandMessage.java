@@ -51,6 +51,7 @@ public enum RepositoryCommandMessage implements Message {
     CHECK_NOT_READ,
     CHECK_DAMAGED,
     CHECK_REPLACE,
+    CHECK_REPAIR_SNAPSHOTS,
     CHECK_UPDATE_COPY,
     FINDING_DAMAGED_FILE,
     FINDING_MISSING_PACK,

@@ -317,6 +317,25 @@ class CopiesTest {
         run(0, "repository check -r usb --read-data");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"backup verify", "backup prune --yes"})
+    void theAdviceForDamagedSnapshotFilesInACopyRepairsThatCopy(String command) throws IOException {
+        run(0, "backup copy");
+        JsonNode before = json(0, "backup list -r usb").path("backups");
+        for (JsonNode backup : before) {
+            Path file =
+                    usb.repository().resolve("snapshots/" + backup.path("id").asText());
+            Files.delete(file);
+            Files.writeString(file, "damaged");
+        }
+
+        assertThat(run(4, command + " -r usb").err()).containsIgnoringWhitespaces("jangada repository check -r usb");
+        runAsItIs(0, advice(run(4, "repository check -r usb").err()));
+
+        run(0, "repository check -r usb --read-data");
+        assertThat(json(0, "backup list -r usb").path("backups")).hasSameSizeAs(before);
+    }
+
     @Test
     void aHealedRepositoryIsNotSentBackToTheRepair() throws IOException {
         run(0, "backup copy --to usb");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.terminal.TimeFormat;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class LatestTest {
     }
 
     @Test
-    void aDocumentThatCannotBeReadMayBeNewer() throws IOException {
+    void aDocumentThatCannotBeReadMayBeNewerUnlessTheRecordHasIt() throws IOException {
         String older = planted.backup("2026-10-01T03:00:00Z", true, Optional.empty());
         String newer = planted.backup("2026-10-02T03:00:00Z", true, Optional.empty());
         assertThat(planted.run("backup", "show").err())
@@ -40,6 +42,13 @@ class LatestTest {
         byte[] whole = Files.readAllBytes(document);
         assertThat(document.toFile().setWritable(true)).isTrue();
         Files.write(document, Arrays.copyOf(whole, whole.length / 2));
+        assertThat(planted.run("backup", "show").err())
+                .contains("backup:" + newer.substring(0, 8))
+                .hasLineCount(1);
+
+        try (Repository repository = planted.open()) {
+            repository.record().remove(List.of(Id.parse(newer)), () -> {});
+        }
         assertThat(planted.run("backup", "show").err())
                 .contains("1 snapshot in ", "There may be a newer backup", "backup:" + older.substring(0, 8));
         assertThat(planted.run("backup", "verify", "--no-evidence").err()).contains("There may be a newer backup");

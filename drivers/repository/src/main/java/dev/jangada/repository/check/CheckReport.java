@@ -55,6 +55,17 @@ public record CheckReport(
         return affected.isEmpty() && findings.stream().noneMatch(CheckFinding.DamagedFile.class::isInstance);
     }
 
+    /** Whether a snapshot file is corrupt, which a new backup does not heal. */
+    public boolean hasDamagedSnapshotFile() {
+        return hasDamagedFile(FileKind.SNAPSHOT);
+    }
+
+    private boolean hasDamagedFile(FileKind kind) {
+        return findings.stream()
+                .anyMatch(finding -> finding instanceof CheckFinding.DamagedFile file
+                        && file.path().startsWith(kind.directory() + "/"));
+    }
+
     /** Whether nothing is corrupt. */
     public boolean isIntact() {
         return affected.isEmpty() && findings.stream().noneMatch(CheckFinding::isDamage);
@@ -66,12 +77,9 @@ public record CheckReport(
      * @param location of the repository
      */
     public Optional<Problem> remedy(String location) {
-        boolean isIndexDamaged = findings.stream()
-                .anyMatch(finding -> finding instanceof CheckFinding.DamagedFile file
-                        && file.path().startsWith(FileKind.INDEX.directory() + "/"));
         boolean isIndexShort = findings.stream().anyMatch(CheckFinding.UnindexedBlob.class::isInstance)
                 && findings.stream().anyMatch(CheckFinding.UnusedPack.class::isInstance);
-        return isIndexDamaged || isIndexShort
+        return hasDamagedFile(FileKind.INDEX) || isIndexShort
                 ? Optional.of(new Problem(ExitCode.CORRUPT, RepositoryMessage.INDEX_NEEDS_REPAIR, location))
                 : Optional.empty();
     }

@@ -14,6 +14,7 @@ import dev.jangada.repository.format.SnapshotCopy;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.read.BlobReader;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.write.BlobWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import java.util.function.Supplier;
 public final class SnapshotCopier {
 
     private final EncryptedFiles from;
+    private final RecordOfSnapshots fromRecord;
     private final EncryptedFiles to;
     private final RepositoryLock lock;
     private final Supplier<MasterIndex> toIndex;
@@ -57,6 +59,7 @@ public final class SnapshotCopier {
      * Creates a copier.
      *
      * @param from the source; nothing may be removed there during the copy
+     * @param fromRecord supplies the snapshots whose files are damaged
      * @param to the target
      * @param lock a shared lock on the target, held until the copy has ended
      * @param toIndex reads the target's index under that lock
@@ -65,6 +68,7 @@ public final class SnapshotCopier {
      */
     public SnapshotCopier(
             EncryptedFiles from,
+            RecordOfSnapshots fromRecord,
             EncryptedFiles to,
             RepositoryLock lock,
             Supplier<MasterIndex> toIndex,
@@ -72,6 +76,7 @@ public final class SnapshotCopier {
             LongConsumer onRead) {
         this.onRead = onRead;
         this.from = from;
+        this.fromRecord = fromRecord;
         this.to = to;
         this.lock = lock;
         this.toIndex = toIndex;
@@ -163,7 +168,7 @@ public final class SnapshotCopier {
         var chosen = new ArrayList<Chosen>();
         for (Id id : snapshots) {
             try {
-                byte[] document = from.read(FileKind.SNAPSHOT, id);
+                byte[] document = sourceDocument(id);
                 chosen.add(new Chosen(id, document, Snapshot.parse(document)));
             } catch (MalformedException e) {
                 damaged.accept(id, from.damaged(FileKind.SNAPSHOT, id, e));
@@ -173,6 +178,14 @@ public final class SnapshotCopier {
         }
         chosen.sort(Comparator.comparing(each -> each.snapshot().time()));
         return chosen;
+    }
+
+    private byte[] sourceDocument(Id id) throws MalformedException {
+        try {
+            return from.read(FileKind.SNAPSHOT, id);
+        } catch (MalformedException e) {
+            return fromRecord.document(id).orElseThrow(() -> e);
+        }
     }
 
     private CopiedSnapshot copy(Chosen chosen) {

@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Lists, finds and loads the snapshots of a repository. Those in its record are found even if the storage omits them from a listing. */
+/** Lists, finds and loads the snapshots of a repository. Those in its record are found even if the storage omits them from a listing, or their files are damaged. */
 public final class Snapshots {
 
     private final EncryptedFiles files;
@@ -54,7 +54,7 @@ public final class Snapshots {
     /**
      * Loads all snapshots, the oldest first.
      *
-     * @param damaged called for each corrupt snapshot; may continue
+     * @param damaged called for each corrupt file. If it returns, the snapshot is taken from the record, or omitted if that lacks it
      */
     public Map<Id, Snapshot> all(BiConsumer<Id, Problem> damaged) {
         Map<Id, Snapshot> found = Collections.synchronizedMap(new TreeMap<>());
@@ -67,12 +67,14 @@ public final class Snapshots {
         }
         ids.removeAll(found.keySet());
         Set<Id> missed = ConcurrentHashMap.newKeySet();
+        Set<Id> unreadable = ConcurrentHashMap.newKeySet();
         Workers.forEach(ids, files.backend().connections(), id -> {
             try {
                 found.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
             } catch (MissingFileException forgottenOrVanished) {
                 missed.add(id);
             } catch (MalformedException e) {
+                unreadable.add(id);
                 damaged.accept(id, files.damaged(FileKind.SNAPSHOT, id, e));
             }
         });
@@ -80,6 +82,8 @@ public final class Snapshots {
         if (files.backend() instanceof CachingBackend) {
             loaded = new SoftReference<>(new HashMap<>(found));
         }
+        // Without them, holds and pins would end, and the change log would continue from an older snapshot.
+        found.putAll(record.notReplaced(unreadable, found.values()));
         var sorted = new LinkedHashMap<Id, Snapshot>();
         found.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().time()))

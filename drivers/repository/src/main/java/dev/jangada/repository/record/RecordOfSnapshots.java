@@ -17,6 +17,7 @@ import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -146,21 +148,35 @@ public final class RecordOfSnapshots {
                 || (listed.isEmpty() && !snapshots.list(FileKind.INDEX).isEmpty() && list().isEmpty());
     }
 
-    /** {@code restic tag} and a copy give a snapshot a new ID, which loses nothing. Those that restic has made are restic's to remove. */
+    /** Snapshots that restic has made are restic's to remove. */
     private Map<Id, Snapshot> vanished(Set<Id> absent, Set<Id> existing) {
+        if (absent.isEmpty()) {
+            return Map.of();
+        }
+        var readable = new ConcurrentLinkedQueue<Snapshot>();
+        load(existing, (_, json) -> parse(json).ifPresent(readable::add));
+        Map<Id, Snapshot> vanished = notReplaced(absent, readable);
+        vanished.values().removeIf(snapshot -> !isOwn(snapshot));
+        return vanished;
+    }
+
+    /**
+     * What the record has of some snapshots, without those that exist under a new ID, as after {@code restic tag}, a copy or a repair.
+     *
+     * @param readable the snapshots whose files are intact
+     */
+    public Map<Id, Snapshot> notReplaced(Set<Id> ids, Collection<Snapshot> readable) {
         record Content(Id tree, Instant time, String host) {
             Content(Snapshot snapshot) {
                 this(snapshot.tree(), snapshot.time(), snapshot.host());
             }
         }
-        if (absent.isEmpty()) {
-            return Map.of();
+        Map<Id, Snapshot> found = snapshots(ids);
+        if (!found.isEmpty()) {
+            Set<Content> there = readable.stream().map(Content::new).collect(Collectors.toSet());
+            found.values().removeIf(snapshot -> there.contains(new Content(snapshot)));
         }
-        Set<Content> there = ConcurrentHashMap.newKeySet();
-        load(existing, (_, json) -> parse(json).map(Content::new).ifPresent(there::add));
-        Map<Id, Snapshot> vanished = snapshots(absent);
-        vanished.values().removeIf(snapshot -> !isOwn(snapshot) || there.contains(new Content(snapshot)));
-        return vanished;
+        return found;
     }
 
     private static boolean isOwn(Snapshot snapshot) {
@@ -183,6 +199,13 @@ public final class RecordOfSnapshots {
                 .ifPresent(files -> forEachDocument(
                         files.last(), ids, (id, json) -> parse(json).ifPresent(snapshot -> found.put(id, snapshot))));
         return found;
+    }
+
+    /** The JSON of a snapshot, if the record has it. */
+    public Optional<byte[]> document(Id id) {
+        var found = new HashMap<Id, byte[]>();
+        record.ifPresent(files -> forEachDocument(files.last(), Set.of(id), found::put));
+        return Optional.ofNullable(found.get(id));
     }
 
     /** Saves recorded snapshots as a copy would: with new IDs, and the old ones as {@code original}. */

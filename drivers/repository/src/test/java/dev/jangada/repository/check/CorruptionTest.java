@@ -237,8 +237,10 @@ class CorruptionTest {
                     .containsExactly(new CheckFinding.DamagedFile(
                             "snapshots/" + second, LocalizedMessage.of(DamageMessage.OTHER_CONTENT)));
             var damaged = new ArrayList<Id>();
-            assertThat(repository.snapshots().all((id, why) -> damaged.add(id))).containsOnlyKeys(first);
+            assertThat(repository.snapshots().all((id, why) -> damaged.add(id))).containsOnlyKeys(first, second);
             assertThat(damaged).containsExactly(second);
+            repository.record().remove(damaged, () -> {});
+            assertThat(repository.snapshots().all((_, _) -> {})).containsOnlyKeys(first);
             assertThat(report.affected())
                     .singleElement()
                     .satisfies(affected ->

@@ -153,7 +153,7 @@ public final class EvidenceStore {
     }
 
     /**
-     * All evidence about a cluster, oldest first. Reads only snapshot documents and skips damaged ones, which
+     * All evidence about a cluster, oldest first. Reads only snapshot documents and skips damaged ones that the record of snapshots lacks, which
      * {@code repository check} reports.
      *
      * @param cluster whose; of all if empty

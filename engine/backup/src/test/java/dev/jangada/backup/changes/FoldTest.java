@@ -232,13 +232,14 @@ class FoldTest {
     }
 
     @Test
-    void aLostSnapshotIsReplacedFromTheOneBefore() throws IOException {
+    void aSnapshotThatTheRecordLacksTooIsReplacedFromTheOneBefore() throws IOException {
         recording.files(3).fold();
         recording.files(6).fold();
         Id newest = ChangesSnapshot.newestFirst(recording.repository.snapshots().all(), CLUSTER)
                 .getFirst()
                 .id();
         Recording.damage(recording.directory.resolve("snapshots").resolve(newest.toString()));
+        recording.repository.record().remove(List.of(newest), () -> {});
 
         assertThat(recording.read(0, 6)).isEqualTo(Recording.history(0, 6));
         assertThat(recording.fold().folded()).isEqualTo(1);

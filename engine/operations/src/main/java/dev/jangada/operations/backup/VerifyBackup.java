@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.Verification;
@@ -16,6 +17,7 @@ import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
@@ -127,7 +129,7 @@ public final class VerifyBackup implements AutoCloseable {
      *
      * @param id an ID, the beginning of one, or {@code latest}
      * @param allClusters whether {@code latest} is the latest of all clusters
-     * @throws Problem if the repository cannot be opened, or there is no such backup
+     * @throws Problem if the repository cannot be opened, there is no such backup, or its snapshot file is damaged
      */
     public static VerifyBackup plan(Cluster cluster, String id, boolean allClusters) {
         return plan(cluster, backups -> cluster.backups().find(backups, id, allClusters));
@@ -141,10 +143,26 @@ public final class VerifyBackup implements AutoCloseable {
     public static VerifyBackup plan(Cluster cluster, Function<Backups, Backup> chooser) {
         Repository repository = cluster.repository().openUncached();
         try {
-            return new VerifyBackup(cluster, repository, chooser.apply(new Backups(repository)));
+            Backup backup = chooser.apply(new Backups(repository));
+            requireSnapshotFile(repository, backup);
+            return new VerifyBackup(cluster, repository, backup);
         } catch (RuntimeException e) {
             repository.close();
             throw e;
+        }
+    }
+
+    /** The cache and the record stand in for a damaged file, but restic cannot read the backup without it. */
+    private static void requireSnapshotFile(Repository repository, Backup backup) {
+        try {
+            var _ = repository.snapshots().load(backup.id());
+        } catch (MissingFileException e) {
+            throw new Problem(
+                    e,
+                    ExitCode.FAILED,
+                    BackupMessage.BACKUP_NOT_FOUND,
+                    repository.location(),
+                    backup.id().brief());
         }
     }
 

@@ -21,6 +21,7 @@ import dev.jangada.volumes.store.VolumeStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ public final class RepositoryCatalog {
     private final Repository repository;
     private final Map<Id, Snapshot> snapshots;
     private final Map<Id, Snapshot> vanished;
-    private final Map<Id, Problem> damaged;
+    private final List<Problem> damaged;
     private final List<VolumeRuns.Entry> runs;
     private final Map<String, VolumeHistory> histories = new HashMap<>();
     private final Map<String, List<Window>> windows = new HashMap<>();
@@ -48,10 +48,10 @@ public final class RepositoryCatalog {
     private @Nullable VolumeCatalog volumes;
     private @Nullable List<String> recordedClusters;
 
-    private RepositoryCatalog(Repository repository, Map<Id, Snapshot> snapshots, Map<Id, Problem> damaged) {
+    private RepositoryCatalog(Repository repository, Map<Id, Snapshot> snapshots, List<Problem> damaged) {
         this.repository = repository;
         this.snapshots = snapshots;
-        this.damaged = damaged;
+        this.damaged = List.copyOf(damaged);
         // A vanished record still says which volume data a restore must use, so that it does not take older data
         // unnoticed.
         this.vanished = repository.record().lossesIfMissed().vanished();
@@ -67,8 +67,8 @@ public final class RepositoryCatalog {
      * @throws Problem if it cannot be read
      */
     public static RepositoryCatalog of(Repository repository) {
-        var damaged = new ConcurrentSkipListMap<Id, Problem>();
-        Map<Id, Snapshot> snapshots = repository.snapshots().all(damaged::put);
+        List<Problem> damaged = Collections.synchronizedList(new ArrayList<>());
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, problem) -> damaged.add(problem));
         return new RepositoryCatalog(repository, snapshots, damaged);
     }
 
@@ -83,20 +83,11 @@ public final class RepositoryCatalog {
 
     /** Why some snapshot documents of the outer repository could not be read. */
     public List<Problem> damaged() {
-        return List.copyOf(damaged.values());
-    }
-
-    /** The backups of a cluster whose snapshot files are damaged, and which a repair can write again from the record. */
-    public List<Backup> repairableBackups(String cluster) {
-        return backupsAmong(repository.record().snapshots(damaged.keySet()), Optional.of(cluster));
+        return damaged;
     }
 
     /** The backups of one cluster or of all, oldest first. */
     public List<Backup> backups(Optional<String> cluster) {
-        return backupsAmong(snapshots, cluster);
-    }
-
-    private static List<Backup> backupsAmong(Map<Id, Snapshot> snapshots, Optional<String> cluster) {
         return snapshots.entrySet().stream()
                 .flatMap(entry -> Backup.of(entry.getKey(), entry.getValue()).stream())
                 .filter(backup -> isOf(cluster, backup.cluster()))

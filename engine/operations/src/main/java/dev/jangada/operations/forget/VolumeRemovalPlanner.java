@@ -70,10 +70,8 @@ final class VolumeRemovalPlanner {
     private VolumeForgetter volumeForgetter(String name, Map<Id, Instant> savedAt) {
         Set<Id> leaving = backups.removedIds();
         List<Backup> all = catalog.backups(Optional.of(name));
-        List<Backup> staying = Stream.concat(all.stream(), catalog.repairableBackups(name).stream())
-                .filter(backup -> !leaving.contains(backup.id()))
-                .sorted(Comparator.comparing(Backup::time))
-                .toList();
+        List<Backup> staying =
+                all.stream().filter(backup -> !leaving.contains(backup.id())).toList();
         Stream<RestorePoint> moments = catalog.moments(name).stream()
                 .flatMap(point -> point.window().flatMap(this::afterExpiry).stream())
                 .map(catalog::point);

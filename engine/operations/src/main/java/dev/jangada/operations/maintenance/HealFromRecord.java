@@ -3,10 +3,14 @@ package dev.jangada.operations.maintenance;
 import dev.jangada.backup.changes.ChangeLogHealing;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.operations.source.CommandHints;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,15 +46,25 @@ final class HealFromRecord {
     }
 
     /** Does what is left after the copies have supplied what they have. */
-    void healWithoutCopies() {
+    void healWithoutCopies(CommandHints hints) {
         for (Repository part : RepairRepository.parts(repository)) {
             Set<Id> unreadable = part.damagedSnapshots();
             if (!unreadable.isEmpty() && !part.isAppendOnly()) {
                 // A first record takes the intact file from the cache, which also keeps a copy from supplying it.
                 part.record().begin();
-                Set<Id> replaced = putBack(part, unreadable);
+                Set<Id> replaced = replace(part, unreadable);
                 part.forget(replaced).ifPresent(warn);
                 unreadable.removeAll(replaced);
+                List<Id> lost = unrecorded(part, unreadable);
+                if (!lost.isEmpty()) {
+                    String accept = hints.command("jangada", "repository", "repair", "--accept-losses");
+                    warn.accept(new Problem(
+                            ExitCode.INCOMPLETE,
+                            UpkeepMessage.SNAPSHOT_FILES_LOST,
+                            lost.size(),
+                            part.location(),
+                            accept));
+                }
             }
             hasDamagedFiles |= !unreadable.isEmpty();
         }
@@ -64,6 +78,24 @@ final class HealFromRecord {
                 .map(Map.Entry::getKey)
                 .toList();
         repository.record().remove(replaced, () -> files += replaced.size());
+    }
+
+    /** Those of some damaged snapshot files whose content is unknown. Each of them stops every prune. */
+    static List<Id> unrecorded(Repository part, Set<Id> unreadable) {
+        Set<Id> recorded = part.record().recorded();
+        return unreadable.stream().filter(id -> !recorded.contains(id)).toList();
+    }
+
+    /** Returns the damaged files that have a replacement now. A copy or an interrupted repair may have written it already. */
+    private Set<Id> replace(Repository part, Set<Id> unreadable) {
+        var intact = new HashMap<>(part.snapshots().all((_, _) -> {}));
+        intact.keySet().removeAll(unreadable);
+        Set<Id> needed = part.record().notReplaced(unreadable, intact.values()).keySet();
+        var replaced = new HashSet<>(part.record().snapshots(unreadable).keySet());
+        replaced.removeAll(needed);
+        files += replaced.size();
+        replaced.addAll(putBack(part, needed));
+        return replaced;
     }
 
     private Set<Id> putBack(Repository part, Set<Id> snapshots) {

@@ -7,11 +7,13 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.fleet.StatusPublisher;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.settings.CopySettings;
 import java.util.ArrayList;
@@ -81,7 +83,7 @@ public final class RepairRepository {
     }
 
     /**
-     * Records that what has vanished is gone, so that forget and prune work again. It deletes nothing itself.
+     * Records that what has vanished is gone, so that forget and prune work again. It deletes only the damaged snapshot files that the record lacks.
      *
      * @return what was accepted
      */
@@ -92,10 +94,28 @@ public final class RepairRepository {
                     .describe(
                             repository.acceptLosses(),
                             repository.nestedRepository().acceptLosses());
+            parts(repository).forEach(part -> removeLostFiles(cluster, part));
         }
         new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
         cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
         return accepted;
+    }
+
+    private static void removeLostFiles(Cluster cluster, Repository part) {
+        Set<Id> unreadable = part.damagedSnapshots();
+        if (unreadable.isEmpty() || part.isAppendOnly()) {
+            return;
+        }
+        // The cache may still have a file for a first record, and one wrong answer must not delete an intact file.
+        part.record().begin();
+        unreadable.retainAll(part.damagedSnapshots());
+        List<Id> lost = HealFromRecord.unrecorded(part, unreadable);
+        if (!lost.isEmpty()) {
+            part.forget(lost).ifPresent(cluster.notices()::warn);
+            cluster.notices()
+                    .announce(new Problem(
+                            ExitCode.DONE, UpkeepMessage.SNAPSHOT_FILES_REMOVED, lost.size(), part.location()));
+        }
     }
 
     private static Result repair(Cluster cluster, Repository repository, boolean readsEveryPack) {
@@ -111,7 +131,7 @@ public final class RepairRepository {
         var check = new CheckRepository(cluster, repository);
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
-            fromRecord.healWithoutCopies();
+            fromRecord.healWithoutCopies(cluster.hints());
             Optional<Boolean> isHealed = fromRecord.hasDamagedFiles() ? Optional.of(false) : Optional.empty();
             var result = new Result(indexes, List.of(), isHealed, fromRecord.files(), recorded.vanished());
             check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
@@ -144,7 +164,7 @@ public final class RepairRepository {
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         if (!found.isHealed() && hasAskedAll) {
-            fromRecord.healWithoutCopies();
+            fromRecord.healWithoutCopies(cluster.hints());
             found = check.run(PackSelection.none(), CheckProgress.NONE);
         }
         // The records about the files of this repository are in no copy.

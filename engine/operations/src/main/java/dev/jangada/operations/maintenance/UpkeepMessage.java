@@ -38,6 +38,8 @@ enum UpkeepMessage implements Message {
     KEY_MAY_REMAIN,
     NO_COPIES,
     NOT_HEALED,
+    SNAPSHOT_FILES_LOST,
+    SNAPSHOT_FILES_REMOVED,
     PROTECT_NOT_SET,
     RUN_RECORDS_REPLACED
 }

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.files.Directories;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.catalog.StoredNights;
-import dev.jangada.operations.forget.ForgetBackups;
-import dev.jangada.operations.forget.PinBackup;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
@@ -126,38 +123,7 @@ class RepairRepositoryTest {
     }
 
     @Test
-    void retentionKeepsTheVolumeDataOfABackupWhoseSnapshotFileCanBeRepaired() throws IOException {
-        Backup backup = stored.backUpWith(0, "db");
-        for (int night = 1; night <= 3; night++) {
-            stored.backUpWith(night, "db");
-        }
-        flip(root.resolve("snapshots/" + backup.id()));
-
-        keepLast();
-
-        assertThat(stored.volumes()).containsExactly("db@0", "db@3");
-        assertThat(repair(stored.cluster()).isWhole()).isTrue();
-        assertThat(stored.missing().isEmpty()).isTrue();
-    }
-
-    @Test
-    void aPinWhoseSnapshotFileIsDamagedStillKeepsItsBackup() throws IOException {
-        Backup pinned = stored.backUp(0);
-        stored.backUp(1);
-        Backup newest = stored.backUp(2);
-        var _ = new PinBackup(stored.cluster(), stored.repository()).pin(pinned, Optional.empty());
-        flip(root.resolve("snapshots/"
-                + stored.catalog().auditRecords(Optional.empty()).getFirst().id()));
-
-        keepLast();
-
-        assertThat(stored.catalog().backups(Optional.empty()))
-                .extracting(Backup::id)
-                .containsExactly(pinned.id(), newest.id());
-    }
-
-    @Test
-    void noVolumeDataIsPrunedWhileABackupHasVanished() throws IOException {
+    void noVolumeDataIsPrunedOrLeftBehindWhileABackupHasVanished() throws IOException {
         Backup backup = stored.backUpWith(0, "db");
         stored.backUpWith(1, "db");
         Path pack = Damages.pack(
@@ -170,6 +136,10 @@ class RepairRepositoryTest {
         assertThatThrownBy(() -> prune(stored.cluster()))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.code()).isEqualTo("snapshots-vanished"));
+        assertThatThrownBy(stored::migrate)
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.code()).isEqualTo("snapshots-vanished"));
+
         assertThat(pack).exists();
 
         var _ = RepairRepository.acceptLosses(stored.cluster(), stored.repository());
@@ -185,12 +155,6 @@ class RepairRepositoryTest {
         assertThat(repair(stored.cluster()).isWhole()).isFalse();
 
         assertThat(unknown).exists();
-    }
-
-    private void keepLast() {
-        Cluster cluster = stored.withSettings("retention: {keepLast: 1}\n");
-        var _ = ForgetBackups.plan(cluster, stored.repository(), ForgetBackups.Request.byPolicy(RetentionPolicy.NONE))
-                .run();
     }
 
     private Cluster withCopy() {

@@ -206,6 +206,30 @@ enum Fault {
             return damaged(life);
         }
     },
+    /** The record has their content, so nothing may be missing even before the repair. */
+    DAMAGED_SNAPSHOTS {
+        @Override
+        void prepare(Simulation life) {
+            nightWithoutKills(life);
+        }
+
+        @Override
+        Repair begin(Simulation life) {
+            FakeDisk disk = life.machine.disk;
+            boolean areAll = life.oneIn(2);
+            life.note("destroy", areAll ? "all snapshot files" : "some snapshot files");
+            disk.files().forEach((name, file) -> {
+                if (file.handle.kind() == FileKind.SNAPSHOT
+                        && (areAll || life.oneIn(2))
+                        && !MoveNotice.isAny(file.bytes)) {
+                    disk.flipBit(name, life.random.nextInt(1 << 20));
+                }
+            });
+            life.model.damage = Model.Damage.UNNOTICED;
+            life.check(Effect.ADDS);
+            return _ -> {};
+        }
+    },
     /** The storage is restored from a snapshot of its own, with the record of that time. */
     SET_BACK {
         @Override
@@ -279,6 +303,7 @@ enum Fault {
         return this == LOST_VOLUMES
                 || this == LOST_FILE
                 || this == DAMAGED_FILE
+                || this == DAMAGED_SNAPSHOTS
                 || this == VANISHED_SNAPSHOTS
                 || this == SET_BACK;
     }

@@ -144,7 +144,7 @@ public final class VolumeRuns {
     }
 
     /**
-     * Lists the runs, oldest first. Damaged snapshot documents are skipped; {@code repository check} reports them.
+     * Lists the runs, oldest first. Damaged snapshot documents that the record of snapshots lacks are skipped; {@code repository check} reports them.
      *
      * @param cluster whose; of all clusters if empty
      */
