@@ -55,7 +55,7 @@ record Maintenance(
         try {
             Set<Id> suspects = index.suspects();
             CheckReport report = new Checker(direct, progress)
-                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough, record.recorded());
+                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough, record);
             index.checked(report.damagedPacks());
             lock.ifPresent(RepositoryLock::ensureHeld);
             lock.ifPresent(RepositoryLock::close);

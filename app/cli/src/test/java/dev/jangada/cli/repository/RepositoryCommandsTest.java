@@ -211,7 +211,7 @@ class RepositoryCommandsTest {
                 .contains("is damaged")
                 .contains("has lost 1 file")
                 .contains(data.resolve("lost").toString())
-                .contains("1 snapshot is intact.");
+                .contains("1 snapshot can be read completely.");
         JsonNode json =
                 Json.mapper().readTree(on("check", "--read-data", "-o", "json").out());
         assertThat(json.path("sound").asBoolean(true)).isFalse();
@@ -221,7 +221,7 @@ class RepositoryCommandsTest {
         CliResult portuguese = on("check", "--read-data", "--lang", "pt-BR");
         assertThat(portuguese.out())
                 .contains("perdeu 1 arquivo")
-                .contains("1 snapshot está íntegro.")
+                .contains("1 snapshot pode ser lido por completo.")
                 .containsPattern(
                         "O pack .{8} está danificado \\(o blob .{8}: foi alterado depois de criptografado, ou criptografado com"
                                 + " outra chave\\); 1 blob não pode ser lido\\.");

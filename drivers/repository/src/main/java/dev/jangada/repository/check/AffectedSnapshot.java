@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * A snapshot that can no longer be read completely.
  *
- * @param time its time; the epoch if the snapshot file itself is corrupt
- * @param host its host; empty if the snapshot file itself is corrupt
+ * @param time its time; the epoch if the snapshot file is corrupt and the record lacks it
+ * @param host its host; empty if the snapshot file is corrupt and the record lacks it
  * @param lostFiles number of unreadable files in readable directories
  * @param lostDirectories number of unreadable directories
  * @param readableFiles number of files that can still be read

@@ -24,6 +24,7 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.read.BlobReader;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,11 +73,13 @@ public final class Checker {
      *
      * @param read which packs to read completely
      * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
-     * @param recorded snapshots that are checked even if the listing omits them
+     * @param record its snapshots are checked even if the listing omits them, or their files are damaged
      */
-    public CheckReport check(PackSelection read, boolean isThorough, Set<Id> recorded) {
+    public CheckReport check(PackSelection read, boolean isThorough, RecordOfSnapshots record) {
         // Snapshots first: everything they need was indexed before they were written.
-        checkSnapshots(recorded);
+        checkSnapshots(record.recorded());
+        snapshots.putAll(record.snapshots(Set.copyOf(damagedSnapshots)));
+        damagedSnapshots.removeIf(snapshots::containsKey);
         checkKeys();
         checkRecentFiles();
         MasterIndex index = IndexLoader.load(files, (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));

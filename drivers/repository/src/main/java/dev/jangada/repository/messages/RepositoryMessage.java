@@ -56,6 +56,7 @@ public enum RepositoryMessage implements Message {
     SNAPSHOT_NOT_FOUND,
     SNAPSHOT_AMBIGUOUS,
     DAMAGED_FILE,
+    SNAPSHOT_UNKNOWN,
     DAMAGED_INDEX,
     INDEX_NEEDS_REPAIR,
     BLOB_NOT_INDEXED,

@@ -83,7 +83,7 @@ public final class Snapshots {
             loaded = new SoftReference<>(new HashMap<>(found));
         }
         // Without them, holds and pins would end, and the change log would continue from an older snapshot.
-        found.putAll(record.notReplaced(unreadable, found.values()));
+        found.putAll(record.standInFor(unreadable, found.values()));
         var sorted = new LinkedHashMap<Id, Snapshot>();
         found.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().time()))

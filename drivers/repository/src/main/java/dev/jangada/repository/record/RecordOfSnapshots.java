@@ -45,6 +45,7 @@ public final class RecordOfSnapshots {
     private final EncryptedFiles snapshots;
     private final Runnable beforeBeginning;
     private final Set<Id> missed = ConcurrentHashMap.newKeySet();
+    private final Set<Id> unknown = ConcurrentHashMap.newKeySet();
     private final Map<Id, byte[]> unrecorded = new LinkedHashMap<>();
     private final Runnable flush = this::flush;
 
@@ -76,6 +77,21 @@ public final class RecordOfSnapshots {
         }
     }
 
+    /**
+     * Gives a reader the snapshots whose files are damaged. If the record lacks one, nothing is deleted on the basis of what that reader has seen.
+     *
+     * @param readable the snapshots whose files are intact
+     */
+    public Map<Id, Snapshot> standInFor(Set<Id> damaged, Collection<Snapshot> readable) {
+        unknown.addAll(lacking(damaged));
+        return notReplaced(damaged, readable);
+    }
+
+    /** Those of some snapshots that are not recorded, sorted. */
+    public List<Id> lacking(Set<Id> ids) {
+        return ids.stream().filter(id -> !recorded().contains(id)).sorted().toList();
+    }
+
     /** The {@link #losses}, if a reader has come across one. Otherwise it makes no request. */
     public SnapshotLosses lossesIfMissed() {
         return missed.isEmpty() ? SnapshotLosses.NONE : losses();
@@ -93,6 +109,7 @@ public final class RecordOfSnapshots {
      * @throws Problem with {@link ExitCode#CORRUPT} if there are {@link #losses}, and with another code if the listing is wrong
      */
     public Set<Id> requireComplete() {
+        unknown.clear();
         missed.clear();
         if (record.isEmpty()) {
             return list();
@@ -111,11 +128,14 @@ public final class RecordOfSnapshots {
      * Requires that no reader has {@link #missed} a snapshot since {@link #requireComplete}.
      *
      * @param existed what that has returned
-     * @throws Problem with {@link ExitCode#REFUSED} if one has
+     * @throws Problem with {@link ExitCode#REFUSED} if one has, and with {@link ExitCode#CORRUPT} if its file is damaged and the record lacks it
      */
     public void requireNoneMissed(Set<Id> existed) {
         missed.stream().filter(existed::contains).findFirst().ifPresent(id -> {
             throw new Problem(ExitCode.REFUSED, RepositoryMessage.CHANGED_MEANWHILE, location(), id.brief());
+        });
+        unknown.stream().findFirst().ifPresent(id -> {
+            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.SNAPSHOT_UNKNOWN, location(), id.brief());
         });
     }
 

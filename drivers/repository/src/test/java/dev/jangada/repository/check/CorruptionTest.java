@@ -239,9 +239,12 @@ class CorruptionTest {
             var damaged = new ArrayList<Id>();
             assertThat(repository.snapshots().all((id, why) -> damaged.add(id))).containsOnlyKeys(first, second);
             assertThat(damaged).containsExactly(second);
+            assertThat(report.affected()).isEmpty();
+            assertThat(report.isHealed()).isFalse();
+
             repository.record().remove(damaged, () -> {});
             assertThat(repository.snapshots().all((_, _) -> {})).containsOnlyKeys(first);
-            assertThat(report.affected())
+            assertThat(repository.check(PackSelection.none()).affected())
                     .singleElement()
                     .satisfies(affected ->
                             assertThat(affected.id()).isEqualTo(second).isNotEqualTo(first));

@@ -20,6 +20,7 @@ import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.play.FileTree;
 import dev.jangada.repository.play.Play;
+import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.write.BlobWriter;
 import java.io.IOException;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,7 +183,8 @@ class FindingReasonTest {
             }
         });
         var checker = new Checker(new EncryptedFiles(silent, files.key()), CheckProgress.NONE);
-        assertThatThrownBy(() -> checker.check(PackSelection.none(), true, Set.of()))
+        assertThatThrownBy(() -> checker.check(
+                        PackSelection.none(), true, new RecordOfSnapshots(Optional.empty(), files, () -> {})))
                 .isInstanceOfSatisfying(
                         Problem.class, told -> assertThat(told.exitCode()).isEqualTo(ExitCode.FAILED));
     }

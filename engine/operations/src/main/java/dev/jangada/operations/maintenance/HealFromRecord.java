@@ -45,28 +45,43 @@ final class HealFromRecord {
                 .forEach(part -> putBack(part, part.record().losses().vanished().keySet()));
     }
 
+    /** Replaces the damaged snapshot files whose data is complete. */
+    void replaceDamaged() {
+        RepairRepository.parts(repository).forEach(this::replaceDamaged);
+    }
+
+    /** Returns the files that are still damaged. */
+    private Set<Id> replaceDamaged(Repository part) {
+        Set<Id> unreadable = part.damagedSnapshots();
+        if (unreadable.isEmpty() || part.isAppendOnly()) {
+            return unreadable;
+        }
+        // A first record takes the intact file from the cache, which also keeps a copy from supplying it.
+        part.record().begin();
+        var intact = new HashMap<>(part.snapshots().all((_, _) -> {}));
+        intact.keySet().removeAll(unreadable);
+        // A copy or an interrupted repair may have written some of them already.
+        Set<Id> needed = part.record().notReplaced(unreadable, intact.values()).keySet();
+        var replaced = new HashSet<>(part.record().snapshots(unreadable).keySet());
+        replaced.removeAll(needed);
+        files += replaced.size();
+        replaced.addAll(putBack(part, needed));
+        part.forget(replaced).ifPresent(warn);
+        unreadable.removeAll(replaced);
+        return unreadable;
+    }
+
     /** Does what is left after the copies have supplied what they have. */
     void healWithoutCopies(CommandHints hints) {
         for (Repository part : RepairRepository.parts(repository)) {
-            Set<Id> unreadable = part.damagedSnapshots();
-            if (!unreadable.isEmpty() && !part.isAppendOnly()) {
-                // A first record takes the intact file from the cache, which also keeps a copy from supplying it.
-                part.record().begin();
-                Set<Id> replaced = replace(part, unreadable);
-                part.forget(replaced).ifPresent(warn);
-                unreadable.removeAll(replaced);
-                List<Id> lost = unrecorded(part, unreadable);
-                if (!lost.isEmpty()) {
-                    String accept = hints.command("jangada", "repository", "repair", "--accept-losses");
-                    warn.accept(new Problem(
-                            ExitCode.INCOMPLETE,
-                            UpkeepMessage.SNAPSHOT_FILES_LOST,
-                            lost.size(),
-                            part.location(),
-                            accept));
-                }
-            }
+            Set<Id> unreadable = replaceDamaged(part);
             hasDamagedFiles |= !unreadable.isEmpty();
+            List<Id> lost = part.record().lacking(unreadable);
+            if (!lost.isEmpty() && !part.isAppendOnly()) {
+                String accept = hints.command("jangada", "repository", "repair", "--accept-losses");
+                warn.accept(new Problem(
+                        ExitCode.INCOMPLETE, UpkeepMessage.SNAPSHOT_FILES_LOST, lost.size(), part.location(), accept));
+            }
         }
         Map<Id, Snapshot> left = repository.record().losses().vanished();
         // No copy has the audit records about this repository, but their summaries are in the snapshot files.
@@ -78,24 +93,6 @@ final class HealFromRecord {
                 .map(Map.Entry::getKey)
                 .toList();
         repository.record().remove(replaced, () -> files += replaced.size());
-    }
-
-    /** Those of some damaged snapshot files whose content is unknown. Each of them stops every prune. */
-    static List<Id> unrecorded(Repository part, Set<Id> unreadable) {
-        Set<Id> recorded = part.record().recorded();
-        return unreadable.stream().filter(id -> !recorded.contains(id)).toList();
-    }
-
-    /** Returns the damaged files that have a replacement now. A copy or an interrupted repair may have written it already. */
-    private Set<Id> replace(Repository part, Set<Id> unreadable) {
-        var intact = new HashMap<>(part.snapshots().all((_, _) -> {}));
-        intact.keySet().removeAll(unreadable);
-        Set<Id> needed = part.record().notReplaced(unreadable, intact.values()).keySet();
-        var replaced = new HashSet<>(part.record().snapshots(unreadable).keySet());
-        replaced.removeAll(needed);
-        files += replaced.size();
-        replaced.addAll(putBack(part, needed));
-        return replaced;
     }
 
     private Set<Id> putBack(Repository part, Set<Id> snapshots) {

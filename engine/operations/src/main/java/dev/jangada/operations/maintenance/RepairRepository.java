@@ -109,12 +109,12 @@ public final class RepairRepository {
         // The cache may still have a file for a first record, and one wrong answer must not delete an intact file.
         part.record().begin();
         unreadable.retainAll(part.damagedSnapshots());
-        List<Id> lost = HealFromRecord.unrecorded(part, unreadable);
+        List<Id> lost = part.record().lacking(unreadable);
         if (!lost.isEmpty()) {
             part.forget(lost).ifPresent(cluster.notices()::warn);
-            cluster.notices()
+            lost.forEach(id -> cluster.notices()
                     .announce(new Problem(
-                            ExitCode.DONE, UpkeepMessage.SNAPSHOT_FILES_REMOVED, lost.size(), part.location()));
+                            ExitCode.DONE, UpkeepMessage.SNAPSHOT_FILE_REMOVED, id.brief(), part.location())));
         }
     }
 
@@ -138,6 +138,8 @@ public final class RepairRepository {
                     .forEach(cluster.notices()::warn);
             return result;
         }
+        // This must not wait for a copy that is out of reach.
+        fromRecord.replaceDamaged();
         var healed = new ArrayList<Healed>();
         boolean hasAskedAll = true;
         CheckRepository.Result found = check.run(PackSelection.none(), CheckProgress.NONE);

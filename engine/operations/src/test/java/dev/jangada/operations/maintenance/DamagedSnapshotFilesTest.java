@@ -9,6 +9,8 @@ import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.catalog.StoredNights;
@@ -16,6 +18,8 @@ import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.forget.PinBackup;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.check.CheckProgress;
+import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
 import java.io.IOException;
@@ -120,6 +124,38 @@ class DamagedSnapshotFilesTest {
 
         assertThat(StoredNights.names(stored.catalog().point(backup).needs().volumes()))
                 .containsExactly("db@1");
+        assertThat(new CheckRepository(stored.cluster(), stored.repository())
+                        .run(PackSelection.all(), CheckProgress.NONE)
+                        .isHealed())
+                .isFalse();
+        assertThat(OpenDamage.read(stored.repository())
+                        .has(LossKind.VOLUME_BACKUP, stored.volume("db@1").id()))
+                .isFalse();
+    }
+
+    @Test
+    void nothingExpiresWhileOnlyACopyKnowsWhatASnapshotNeeds(@TempDir Path directory) throws IOException {
+        stored.backUpWith(0, "db");
+        Backup backup = stored.backUpWith(1, "db");
+        stored.backUpWith(2, "db");
+        try (var second = new StoredNights(directory, "")) {
+            copyTo(second);
+            stored.repository().record().remove(List.of(backup.id()), () -> {});
+            damage(stored, backup.id());
+
+            assertFails("snapshot-unknown", () -> keepLast(2));
+
+            assertThat(repairWithCopy(second.repository().location())).isTrue();
+            keepLast(2);
+            assertThat(stored.volumes()).containsExactly("db@1", "db@2");
+        }
+    }
+
+    @Test
+    void aRepairNeedsNoCopy(@TempDir Path unmounted) throws IOException {
+        damage(stored, stored.backUp(0).id());
+
+        assertThat(repairWithCopy(unmounted.toString())).isTrue();
     }
 
     @Test
@@ -212,6 +248,11 @@ class DamagedSnapshotFilesTest {
 
     private static boolean repair(StoredNights in) {
         return RepairRepository.run(in.cluster(), in.repository(), false).isWhole();
+    }
+
+    private boolean repairWithCopy(String url) {
+        Cluster cluster = stored.withSettings("copies: [{name: second, url: " + url + "}]\n");
+        return RepairRepository.run(cluster, stored.repository(), false).isWhole();
     }
 
     private void prune() {

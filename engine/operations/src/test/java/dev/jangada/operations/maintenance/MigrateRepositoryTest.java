@@ -118,6 +118,9 @@ class MigrateRepositoryTest {
         copy();
         stored.migrate();
         damage("volume-data/" + directory);
+        // Otherwise the record would supply a snapshot, and no copy would be needed.
+        Repository volumes = stored.repository().nested().orElseThrow();
+        volumes.record().remove(volumes.damagedSnapshots(), () -> {});
         assertThat(check().isHealed()).isFalse();
 
         heal();
