@@ -88,15 +88,17 @@ final class CreateOnFullDiskTest {
                 disk.leave(room);
                 CliResult ran = fixture.run(CREATE);
                 boolean enough = ran.code() == 0;
-                if (rooms.isEmpty()) {
-                    rooms.add(room - SmallDisk.PAGE - (enough ? disk.free() : 0));
-                }
                 if (enough) {
+                    rooms.add(room - SmallDisk.PAGE - disk.free());
                     continue;
                 }
                 String point = Path.of(isToldInOneSentence(ran, NO_ROOM, as))
                         .getName(disk.at().getNameCount())
                         .toString();
+                if (rooms.isEmpty()) {
+                    // A step down can skip the few pages of the index, so the search also goes up.
+                    rooms.add(point.equals("snapshots") ? room - SmallDisk.PAGE : room + SmallDisk.PAGE);
+                }
                 assertThat(backups(fixture)).as(as).hasSize(1);
                 disk.leaveMuch();
                 if (!seen.add(point)) {
