@@ -38,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ForgetBackupsTest {
     private static final RetentionPolicy KEEP_ONE = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
 
+    /** A night that only a wrong clock has reached. */
+    private static final int FUTURE = 50_000;
+
     private final StoredNights stored;
 
     ForgetBackupsTest(@TempDir Path directory) {
@@ -302,6 +305,51 @@ class ForgetBackupsTest {
         assertThatThrownBy(() -> plan(Request.byPolicy(RetentionPolicy.NONE)))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.code()).isEqualTo("forget-what"));
+    }
+
+    @Test
+    void removedDataOfTheFutureIsNotMissedWhenItsDateComes() {
+        stored.backUpWith(0, "db");
+        Backup misdated = stored.backUpWith(FUTURE, "db");
+        stored.backUpWith(FUTURE + 2, "db");
+
+        forget(named(misdated.id()));
+        stored.backUp(FUTURE + 1);
+
+        assertThat(stored.volumes()).containsExactly("db@0", "db@" + (FUTURE + 2));
+        assertThat(stored.missing().names()).isEmpty();
+    }
+
+    @Test
+    void lostDataOfTheFutureIsNotMissedWhenItsDateComes() {
+        loseDataOfTheFuture();
+
+        forget(Request.byPolicy(KEEP_ONE));
+        assertThat(plan(Request.byPolicy(KEEP_ONE)).volumes().shortenedRuns())
+                .as("the record is replaced only once")
+                .isEmpty();
+        stored.backUp(FUTURE + 1);
+
+        assertThat(stored.volumes()).containsExactly("db@1", "wiki@1", "wiki@" + FUTURE);
+        assertThat(stored.missing().names()).isEmpty();
+    }
+
+    @Test
+    void lostDataOfTheFutureStaysMissingForABackupThatUsedIt() {
+        Backup withoutVolumes = stored.backUp(FUTURE + 1);
+        loseDataOfTheFuture();
+
+        plan(Request.byPolicy(KEEP_ONE)).run();
+
+        assertThat(stored.missing().backups()).containsExactly(withoutVolumes.id());
+    }
+
+    /** Leaves the run of a removed backup with one of its two volumes. */
+    private void loseDataOfTheFuture() {
+        Backup misdated = stored.backUpWith(FUTURE, "db", "wiki");
+        stored.backUpWith(1, "db", "wiki");
+        forget(named(misdated.id()));
+        stored.lose("db@" + FUTURE);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -111,7 +112,8 @@ public record VolumeForgetter(
                         .filter(volume.summary().finished()::isAfter)
                         .isPresent())
                 .toList());
-        if (affected.isEmpty() && unrecorded.isEmpty()) {
+        Set<Id> future = futureRuns(hasBackup);
+        if (affected.isEmpty() && unrecorded.isEmpty() && future.isEmpty()) {
             return List.of();
         }
         Set<VolumeKey> keptKeys = keys(kept);
@@ -121,16 +123,19 @@ public record VolumeForgetter(
         var shortened = new ArrayList<VolumeRemoval.ShortenedRun>();
         for (VolumeRuns.Entry entry : history.runs()) {
             boolean isOwned = hasBackup.test(entry.origin());
-            if (removedRuns.contains(entry)
-                    || ((isOwned || affected.isEmpty())
-                            && !losing.contains(entry.origin().backup()))) {
+            boolean isFuture = future.contains(entry.id());
+            boolean mayChange =
+                    isFuture || losing.contains(entry.origin().backup()) || (!isOwned && !affected.isEmpty());
+            if (removedRuns.contains(entry) || !mayChange) {
                 continue;
             }
             history.read(entry).ifPresent(run -> {
                 // What a kept backup has lost in another way stays in its record.
                 Set<VolumeName> without = run.stored().stream()
                         .map(VolumeRun.Stored::summary)
-                        .filter(volume -> affected.contains(volume.name()) || unrecorded.contains(VolumeKey.of(volume)))
+                        .filter(volume -> isFuture
+                                || affected.contains(volume.name())
+                                || unrecorded.contains(VolumeKey.of(volume)))
                         .filter(volume -> isOwned
                                 ? removedKeys.contains(VolumeKey.of(volume))
                                 : !keptKeys.contains(VolumeKey.of(volume)))
@@ -142,6 +147,25 @@ public record VolumeForgetter(
             });
         }
         return shortened;
+    }
+
+    /**
+     * The runs of removed backups that a wrong clock has dated in the future. Their records must name only data that exists, because
+     * new backups and moments refer to it when that date comes. A loss that already affects a backup stays in its record.
+     */
+    private Set<Id> futureRuns(Predicate<Origin> hasBackup) {
+        Set<Id> future = history.runs().stream()
+                .filter(run -> time.isAhead(run.time()) && !hasBackup.test(run.origin()))
+                .map(VolumeRuns.Entry::id)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (future.isEmpty() || ClockDoubt.of(staying).isWrong()) {
+            return Set.of();
+        }
+        staying.stream()
+                .map(AsOf.OfBackup::new)
+                .flatMap(backup -> history.losses(backup, backup).stream())
+                .forEach(loss -> future.remove(loss.run()));
+        return future;
     }
 
     private static Set<VolumeKey> keys(List<VolumeBackup> volumes) {
