@@ -228,6 +228,11 @@ public final class RecordOfSnapshots {
         return Optional.ofNullable(found.get(id));
     }
 
+    /** Passes on the JSON of those of some snapshots that the record has. */
+    public void forEachDocument(Set<Id> ids, BiConsumer<Id, byte[]> consumer) {
+        record.ifPresent(files -> forEachDocument(files.last(), ids, consumer));
+    }
+
     /** Saves recorded snapshots as a copy would: with new IDs, and the old ones as {@code original}. */
     public void copy(Set<Id> ids, EncryptedFiles target) {
         record.ifPresent(files -> forEachDocument(files.last(), ids, (id, json) -> {
