@@ -62,6 +62,7 @@ enum RecoverMessage implements Message {
     REPORT_WORKS,
     REPORT_CHECKS_FAILED,
     REPORT_ONLY_ETCD,
+    REPORT_ONLY_CONTROL_PLANE,
     REPORT_WORKS_AS_CHECKED,
     /** The verdicts of a repair: its name, duration. */
     REPAIR_WORKS,

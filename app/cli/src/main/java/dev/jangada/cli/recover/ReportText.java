@@ -46,6 +46,9 @@ record ReportText(Terminal terminal, RecoveryReport report, Recover recover, Fun
         if (checks.stream().noneMatch(check -> check.subject() == Check.Subject.DATA && check.isOk())) {
             return RecoverMessage.REPORT_ONLY_ETCD;
         }
+        if (checks.stream().anyMatch(check -> check.subject() == Check.Subject.WORKLOADS && !check.isOk())) {
+            return RecoverMessage.REPORT_ONLY_CONTROL_PLANE;
+        }
         return checks.stream().allMatch(Check::isOk)
                 ? RecoverMessage.REPORT_WORKS
                 : RecoverMessage.REPORT_WORKS_AS_CHECKED;

@@ -13,9 +13,12 @@ import dev.jangada.kube.cluster.PortableKubeconfig;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ public record ApiServer(ConnectedHost root, String address, String port) {
             """;
     private static final int COMMAND_NOT_FOUND = 127;
     private static final int LONGEST_ERROR = 300;
+    private static final int PAGE_SIZE = 250;
 
     /** Errors of kubectl that are about its own credentials, and say nothing about the API server. */
     private static final Pattern CREDENTIAL_ERROR =
@@ -135,6 +139,25 @@ public record ApiServer(ConnectedHost root, String address, String port) {
                 isUnusable ? ProofMessage.KUBECTL_UNUSABLE : ProofMessage.KUBECTL_FAILED,
                 root.name(),
                 error.substring(0, Math.min(error.length(), LONGEST_ERROR)));
+    }
+
+    /**
+     * Lists objects page by page, and fails as {@link #get} does.
+     *
+     * @param path ends with {@code ?} or {@code &}
+     * @param firstQuery more parameters, each after an {@code &}, that only the first request may have
+     */
+    void forEachPage(String path, String firstQuery, Consumer<JsonNode> pages) {
+        String query = firstQuery;
+        while (true) {
+            JsonNode page = parse(get("--raw=" + path + "limit=" + PAGE_SIZE + query));
+            pages.accept(page);
+            String next = page.at("/metadata/continue").asText();
+            if (next.isEmpty()) {
+                return;
+            }
+            query = "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
+        }
     }
 
     /** Lists objects as rows of fields; a field that an object does not have is empty. */

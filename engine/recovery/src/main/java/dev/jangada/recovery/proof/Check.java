@@ -34,6 +34,8 @@ public record Check(Subject subject, Status status, LocalizedMessage text) {
         /** The Pods in {@code kube-system}. */
         SYSTEM_PODS("system-pods"),
         DNS("dns"),
+        /** The Pods that ran in the restored data. */
+        WORKLOADS("workloads"),
         /** The volumes that were lost with their hosts. */
         VOLUMES("volumes"),
         /** A kubeconfig on the workstation. */

@@ -24,11 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks a recovered cluster as its users see it: etcd's alarms, every API server, the data and Secrets that they serve, the access of Pods to them, system Pods, DNS, and a kubeconfig. A check that
+ * Checks a recovered cluster as its users see it: etcd's alarms, every API server, the data and Secrets that they serve, the access of Pods to them, system Pods, DNS, a kubeconfig, and workloads. A check that
  * cannot run is unknown. A failed check does not fail the step, because etcd is recovered whatever they find.
  *
  * @param etcd a running member
  * @param startRevision the revision with which a new cluster began; empty if the old one went on
+ * @param workloads checks the Pods of a new cluster
  * @param silentNodes the nodes that have not renewed their leases, whose Pods have an outdated status
  * @param kubeconfig finds a kubeconfig for the user
  * @param waiting reports long waits
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 public record ClusterChecks(
         MemberConnection etcd,
         OptionalLong startRevision,
+        Optional<WorkloadChecks> workloads,
         List<String> silentNodes,
         WorkingKubeconfig kubeconfig,
         Waiting waiting) {
@@ -96,6 +98,7 @@ public record ClusterChecks(
             return checks;
         }
         ApiServer first = live.getFirst();
+        Optional<Supplier<List<Check>>> pods = workloads.map(check -> check.prepare(first, silentNodes, waiting));
         Workers.<Supplier<Check>, Check>inOrder(
                 List.of(
                         () -> orUnknown(Subject.DATA, () -> data(live)),
@@ -109,6 +112,8 @@ public record ClusterChecks(
                 MAX_PARALLEL_NODES,
                 Supplier::get,
                 checks::add);
+        // Last, because other Pods cannot start before the network and DNS work.
+        pods.map(Supplier::get).ifPresent(checks::addAll);
         return checks;
     }
 
@@ -124,7 +129,7 @@ public record ClusterChecks(
         return Check.unknown(
                 subject,
                 switch (subject) {
-                    case ETCD, LEASES, VOLUMES, ADDRESSES ->
+                    case ETCD, LEASES, VOLUMES, ADDRESSES, WORKLOADS ->
                         throw new IllegalArgumentException("not checked here: " + subject);
                     case API_SERVER -> ProofMessage.API_SERVER_UNKNOWN;
                     case ALARMS -> ProofMessage.ALARMS_UNKNOWN;

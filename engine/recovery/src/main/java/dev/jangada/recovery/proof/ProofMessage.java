@@ -102,5 +102,17 @@ public enum ProofMessage implements Message {
     WAIT_ADDRESSES,
     ADDRESSES_UPDATED,
     ADDRESSES_LEFT,
-    ADDRESSES_NOT_UPDATED
+    ADDRESSES_NOT_UPDATED,
+    WAIT_WORKLOADS,
+    /** A check: number of workloads. */
+    WORKLOADS_RUN,
+    /** A check: number, names, a command for the first Pod, its error. */
+    PODS_CANNOT_MOUNT,
+    /** A check: number, names, a command for the first Pod, its error. */
+    PODS_CANNOT_PULL,
+    /** A check: names. */
+    PODS_NOT_CONFIRMED,
+    RESTORED_PODS_UNKNOWN,
+    /** A check: reason. */
+    WORKLOADS_UNKNOWN
 }

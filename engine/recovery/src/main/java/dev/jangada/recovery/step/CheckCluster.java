@@ -1,5 +1,6 @@
 package dev.jangada.recovery.step;
 
+import dev.jangada.hosts.procedure.HostScripts;
 import dev.jangada.hosts.procedure.Step;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.problem.Problem;
@@ -7,7 +8,9 @@ import dev.jangada.recovery.MemberConnection;
 import dev.jangada.recovery.plan.PlannedMember;
 import dev.jangada.recovery.proof.ClusterChecks;
 import dev.jangada.recovery.proof.WorkingKubeconfig;
+import dev.jangada.recovery.proof.WorkloadChecks;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -18,11 +21,13 @@ record CheckCluster(StepContext context) implements Step {
     public void run() {
         PlannedMember first = context.plan().members().getFirst();
         try (MemberConnection etcd = context.connect(first)) {
+            OptionalLong start = context.plan().isNewCluster()
+                    ? OptionalLong.of(context.data(first).start().revision())
+                    : OptionalLong.empty();
             var checks = new ClusterChecks(
                     etcd,
-                    context.plan().isNewCluster()
-                            ? OptionalLong.of(context.data(first).start().revision())
-                            : OptionalLong.empty(),
+                    start,
+                    start.isPresent() ? Optional.of(workloads(start.getAsLong(), first)) : Optional.empty(),
                     Stream.concat(
                                     context.plan().gone().stream(),
                                     context.evidence().renewal().stream()
@@ -32,6 +37,13 @@ record CheckCluster(StepContext context) implements Step {
                     context.waiting());
             context.evidence().add(checks.run(context.controlPlaneNodes(), context::scripts));
         }
+    }
+
+    private WorkloadChecks workloads(long start, PlannedMember member) {
+        return new WorkloadChecks(
+                start,
+                context.scripts(member.host()).root(),
+                HostScripts.directory(context.plan().id()) + "/pods.json");
     }
 
     private List<KubeconfigContext> kubeconfigs() {

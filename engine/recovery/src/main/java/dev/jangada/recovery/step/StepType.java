@@ -105,7 +105,7 @@ public enum StepType implements StepKind {
     AWAIT_LEASES("await-leases", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new AwaitLeases(context)),
     /** Updates the ConfigMaps that name the former addresses of the hosts. */
     UPDATE_ADDRESSES("update-addresses", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new UpdateAddresses(context)),
-    /** Checks API servers, data, system Pods, DNS and a kubeconfig. */
+    /** Checks API servers, data, system Pods, DNS, a kubeconfig and workloads. */
     CHECK_CLUSTER("check-cluster", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new CheckCluster(context)),
     UNLOCK("unlock", ALL_AT_ONCE, COMMIT, Undo.NO, Unlock::new, "lock release");
 

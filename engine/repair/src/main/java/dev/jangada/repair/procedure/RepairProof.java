@@ -76,7 +76,8 @@ final class RepairProof {
         }
         var kubeconfig = new WorkingKubeconfig(
                 context.access().kubeconfigs(), context.folder().resolve("admin.conf"));
-        List<Check> found = new ClusterChecks(members.getFirst(), OptionalLong.empty(), List.of(), kubeconfig, waiting)
+        List<Check> found = new ClusterChecks(
+                        members.getFirst(), OptionalLong.empty(), Optional.empty(), List.of(), kubeconfig, waiting)
                 .run(nodes, node -> context.on(node).scripts());
         checks.addAll(found);
         if (found.stream().anyMatch(check -> check.subject() == Subject.API_SERVER && check.isOk())) {
