@@ -2,7 +2,10 @@ package dev.jangada.cli.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
@@ -13,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
@@ -95,15 +99,19 @@ class HelmReleaseTest {
     }
 
     private String helm(String line) {
+        return helm(cluster, line).orFail();
+    }
+
+    private CommandResult helm(ControlPlane in, String line) {
         var words = new ArrayList<>(List.of(
                 "env",
                 "HOME=" + folder,
                 Parts.path("helm").toString(),
-                "--kubeconfig=" + cluster.kubeconfig(),
+                "--kubeconfig=" + in.kubeconfig(),
                 "--namespace=docs"));
         words.addAll(List.of(
                 line.replace("CHART", folder.resolve("chart").toString()).split(" ", -1)));
-        return CommandResult.of(words, new byte[0]).orFail();
+        return CommandResult.of(words, new byte[0]);
     }
 
     private String restore(String options) {
@@ -181,6 +189,148 @@ class HelmReleaseTest {
         assertThat(mode("wiki")).isEqualTo("newer");
         helm("rollback wiki");
         assertThat(mode("wiki")).isEqualTo("good");
+    }
+
+    /** Adds revision 3 of wiki, whose objects name their namespace in every style, and backs it up. */
+    private void upgradeToEveryStyle() throws IOException {
+        Files.writeString(folder.resolve("chart/templates/styles.yaml"), """
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: flow, namespace: {{ .Release.Namespace }}}
+            stringData: {answer: "yes", mode: "0644", text: "a\\n---\\nb\\n"}
+            ---
+            {{ dict "apiVersion" "v1" "kind" "ConfigMap" "metadata" (dict "name" "json" "namespace" .Release.Namespace) | toJson }}
+            ---
+            apiVersion: v1
+            kind: List
+            items:
+            - apiVersion: rbac.authorization.k8s.io/v1
+              kind: RoleBinding
+              metadata: {name: listed, namespace: {{ .Release.Namespace }}}
+              roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+              subjects: [{kind: ServiceAccount, name: default, namespace: {{ .Release.Namespace }}}]
+            - apiVersion: rbac.authorization.k8s.io/v1
+              kind: ClusterRole
+              metadata: {name: wiki-of-{{ .Release.Namespace }}, namespace: {{ .Release.Namespace }}}
+            ---
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: hook, namespace: {{ .Release.Namespace }}, annotations: {helm.sh/hook: "pre-upgrade,pre-rollback,pre-delete"}}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: wiki-hook-of-{{ .Release.Namespace }}, annotations: {helm.sh/hook: "pre-upgrade,pre-rollback,pre-delete"}}
+            """);
+        helm("upgrade wiki CHART --set mode=styled");
+        user.must("backup", "create");
+    }
+
+    /** Any write to one of these, and any deletion, changes the result. */
+    private static String versions(ControlPlane in, String namespace) {
+        String versions = "--output=custom-columns=NAME:.metadata.name,VERSION:.metadata.resourceVersion";
+        return in.kubectl(
+                                "get",
+                                "-n",
+                                namespace,
+                                versions,
+                                "secret/flow",
+                                "cm/json",
+                                "cm/hook",
+                                "cm/wiki",
+                                "rolebinding/listed")
+                        .orFail()
+                + in.kubectl(
+                                "get",
+                                "-n",
+                                "default",
+                                versions,
+                                "sa/wiki",
+                                "clusterrole/wiki",
+                                "clusterrole/wiki-of-docs",
+                                "clusterrole/wiki-hook-of-docs")
+                        .orFail();
+    }
+
+    @Test
+    void nothingThatHelmDoesToACopyChangesTheOriginal() throws IOException {
+        upgradeToEveryStyle();
+        String original = versions(cluster, "docs");
+        String staging = "/api/v1/namespaces/staging";
+
+        assertThat(restore("-n docs --namespace-mapping docs=staging --dry-run"))
+                .containsIgnoringWhitespaces(
+                        "The copied Helm release staging/wiki does not get these objects",
+                        "ServiceAccount default/wiki",
+                        "ClusterRole.rbac.authorization.k8s.io wiki-of-docs",
+                        "ClusterRole.rbac.authorization.k8s.io wiki-hook-of-docs");
+        restore("-n docs --namespace-mapping docs=staging");
+
+        helm("rollback wiki 1 -n staging");
+        assertThat(cluster.api().answers(staging + "/secrets/flow")).isFalse();
+        helm("rollback wiki 3 -n staging");
+        assertThat(cluster.api().get(staging + "/secrets/flow").path("data"))
+                .isEqualTo(cluster.api().get(DOCS + "/secrets/flow").path("data"));
+        assertThat(cluster.kubectl("get", "rolebinding/listed", "-n", "staging", "-o=jsonpath={.subjects[*].namespace}")
+                        .orFail())
+                .isEqualTo("staging");
+        assertThat(helm(cluster, "upgrade wiki CHART -n staging").stderr()).contains("invalid ownership metadata");
+        Files.delete(folder.resolve("chart/templates/all.yaml"));
+        helm("upgrade wiki CHART -n staging");
+        helm("uninstall wiki -n staging");
+        assertThat(cluster.api().answers(staging + "/configmaps/json")).isFalse();
+        assertThat(versions(cluster, "docs")).isEqualTo(original);
+
+        // Uninstalled at once, after selections that reach the objects of the original.
+        for (String options : List.of("--release wiki", "-n docs,default --include-cluster-resources")) {
+            String copy = options.startsWith("--release") ? "release" : "everything";
+            restore(options + " --namespace-mapping docs=" + copy);
+            helm("uninstall wiki -n " + copy);
+            assertThat(versions(cluster, "docs")).as(options).isEqualTo(original);
+        }
+    }
+
+    @Test
+    void inAnotherClusterOnlyTheCopyThatGotTheSharedObjectsOwnsThem() throws IOException {
+        upgradeToEveryStyle();
+        try (ControlPlane other = ControlPlane.start(options -> options.withoutControllerManager())) {
+            Path both = TwoClusterKubeconfig.write(folder.resolve("both"), cluster, other);
+            String move = "restore --from live:source --to live:target --yes --kubeconfig " + both
+                    + " -n docs,default --include-cluster-resources --namespace-mapping docs=";
+            var mover = BackupFixture.onDirectory(folder.resolve("mover"), both);
+            assertThat(mover.must((move + "first").split(" ", -1))).doesNotContain("does not get");
+            String first = versions(other, "first");
+
+            assertThat(mover.must((move + "second").split(" ", -1)))
+                    .containsIgnoringWhitespaces("second/wiki does not get");
+            helm(other, "uninstall wiki -n second").orFail();
+            assertThat(versions(other, "first")).isEqualTo(first);
+
+            helm(other, "upgrade wiki CHART -n first").orFail();
+            helm(other, "rollback wiki 3 -n first").orFail();
+            helm(other, "uninstall wiki -n first").orFail();
+            assertThat(other.kubectl("get", "clusterroles,serviceaccounts", "-n", "default", "-o=name")
+                            .orFail())
+                    .contains("/blog\n")
+                    .doesNotContain("/wiki\n", "/wiki-of-");
+        }
+    }
+
+    @Test
+    void aRecordThatCannotBeParsedIsNotCopied() {
+        String path = DOCS + "/secrets/sh.helm.release.v1.blog.v1";
+        byte[] release =
+                Json.bytes(Json.object().put("namespace", "docs").put("manifest", "metadata: {namespace: docs"));
+        ObjectNode record = cluster.api().get(path);
+        record.withObjectProperty("data").put("release", Base64.getEncoder().encode(release));
+        cluster.api().put(path, record);
+
+        CliResult result =
+                user.run("restore --from live -n docs --namespace-mapping docs=staging --yes".split(" ", -1));
+
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.out()).containsIgnoringWhitespaces("this Helm release record cannot be parsed");
+        assertThat(helm("list -n staging")).contains("wiki").doesNotContain("blog");
+        assertThat(cluster.api().answers(path.replace("docs", "staging"))).isFalse();
     }
 
     @Test

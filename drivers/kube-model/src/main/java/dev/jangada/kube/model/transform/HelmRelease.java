@@ -2,27 +2,28 @@ package dev.jangada.kube.model.transform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ObjectKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
 
 /**
- * Reads Helm's release record, a Secret or ConfigMap with compressed JSON, and changes the namespace in it. Without that
- * change, the next {@code helm upgrade} would work in the old namespace.
+ * Reads and changes Helm's release record, a Secret or ConfigMap with compressed JSON. The record decides in which namespace
+ * {@code helm upgrade}, {@code rollback} and {@code uninstall} work, and which objects they delete.
  *
  * <p>Source: pkg/storage/driver/util.go and pkg/action/upgrade.go of Helm.
  */
@@ -30,12 +31,6 @@ public final class HelmRelease {
 
     /** The maximum uncompressed size of a record; a Secret holds 1 MiB. */
     private static final int LARGEST = 64 << 20;
-
-    /** A line with the field {@code name} or {@code namespace}. */
-    private static final Pattern NAMED =
-            Pattern.compile("([ \\t]+(namespace|name):[ \\t]*[\"']?)([a-z0-9-]+)(?=[\"']?[ \\t]*(?:#.*)?\\R?$)");
-
-    private static final Pattern IS_NAMESPACE = Pattern.compile("kind:[ \\t]*[\"']?Namespace[\"']?\\s*");
 
     private HelmRelease() {}
 
@@ -60,20 +55,105 @@ public final class HelmRelease {
                 .collect(Collectors.toSet());
     }
 
-    /** Replaces the names of namespaces, if the object is a readable release record. */
-    static void replace(ObjectNode tree, UnaryOperator<String> map) {
-        content(tree).ifPresent(content -> {
+    /**
+     * The objects that Helm takes for those of a revision, hooks included. One that names no namespace has that of the release, whatever
+     * its scope. None for an object that is not a record, or is so damaged that Helm cannot read it either.
+     *
+     * @return empty if the record cannot be parsed
+     */
+    public static Optional<Set<ObjectKey>> objectsOf(JsonNode object) {
+        var listed = new LinkedHashSet<ObjectKey>();
+        try {
+            Optional<ObjectNode> content = read(object);
+            if (content.isPresent()) {
+                editObjects(content.get(), (kind, each) -> {
+                    listed.add(key(content.get(), kind, each));
+                    return true;
+                });
+            }
+            return Optional.of(listed);
+        } catch (IOException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Removes objects from the manifest and the hooks of a record.
+     *
+     * @param objects as {@link #objectsOf} has them, or without a namespace if they are cluster-scoped
+     */
+    public static void remove(ObjectNode record, Set<ObjectKey> objects) {
+        change(
+                record,
+                content -> editObjects(content, (kind, each) -> {
+                    ObjectKey key = key(content, kind, each);
+                    return !objects.contains(key) && !objects.contains(new ObjectKey(kind, "", key.name()));
+                }));
+    }
+
+    /** Replaces the names of namespaces, if the object is a record. A rollback writes its objects, so their references change too. */
+    static void replace(ObjectNode record, UnaryOperator<String> map) {
+        change(record, content -> {
             FieldPaths.replace(content, "namespace", map);
-            FieldPaths.replace(content, "manifest", text -> manifest(text, map));
-            FieldPaths.replace(content, "hooks * manifest", text -> manifest(text, map));
-            byte[] changed = Base64.getEncoder().encode(pack(Json.bytes(content)));
-            ((ObjectNode) tree.path("data"))
+            editObjects(content, (kind, each) -> {
+                NamespaceReferences.replace(kind, each, map);
+                return true;
+            });
+        });
+    }
+
+    private static ObjectKey key(JsonNode content, GroupKind kind, JsonNode object) {
+        String namespace = object.at("/metadata/namespace").asText("");
+        return new ObjectKey(
+                kind,
+                namespace.isEmpty() ? content.path("namespace").asText() : namespace,
+                object.at("/metadata/name").asText(""));
+    }
+
+    private static void editObjects(ObjectNode content, HelmManifest.Editor editor) throws IOException {
+        var _ = editManifest(content, editor);
+        for (var hooks = content.path("hooks").elements(); hooks.hasNext(); ) {
+            if (hooks.next() instanceof ObjectNode hook && !editManifest(hook, editor)) {
+                hooks.remove();
+            }
+        }
+    }
+
+    /** Returns whether anything is left of the manifest. */
+    private static boolean editManifest(ObjectNode holder, HelmManifest.Editor editor) throws IOException {
+        String before = holder.path("manifest").asText("");
+        String after = HelmManifest.edit(before, editor);
+        if (!after.equals(before)) {
+            holder.put("manifest", after);
+        }
+        return !after.isEmpty();
+    }
+
+    private interface Change {
+        void apply(ObjectNode content) throws IOException;
+    }
+
+    private static void change(ObjectNode record, Change change) {
+        Optional<ObjectNode> before = content(record);
+        if (before.isEmpty()) {
+            return;
+        }
+        ObjectNode after = before.get().deepCopy();
+        try {
+            change.apply(after);
+        } catch (IOException invalid) {
+            // The planner does not restore such a record to another namespace: see objectsOf.
+            return;
+        }
+        if (!after.equals(before.get())) {
+            byte[] packed = Base64.getEncoder().encode(pack(Json.bytes(after)));
+            record.withObjectProperty("data")
                     .put(
                             "release",
-                            isSecret(tree)
-                                    ? Base64.getEncoder().encodeToString(changed)
-                                    : new String(changed, StandardCharsets.US_ASCII));
-        });
+                            isSecret(record)
+                                    ? Base64.getEncoder().encodeToString(packed)
+                                    : new String(packed, StandardCharsets.US_ASCII));
+        }
     }
 
     private static boolean isSecret(JsonNode object) {
@@ -81,20 +161,31 @@ public final class HelmRelease {
     }
 
     private static Optional<ObjectNode> content(JsonNode object) {
+        try {
+            return read(object);
+        } catch (IOException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty for an object that is not a record, or that Helm cannot decode either. */
+    private static Optional<ObjectNode> read(JsonNode object) throws IOException {
         if (!isRecord(object)) {
             return Optional.empty();
         }
+        byte[] json;
         try {
-            byte[] packed =
-                    Base64.getDecoder().decode(object.at("/data/release").textValue());
-            byte[] release = isSecret(object) ? Base64.getDecoder().decode(packed) : packed;
-            return Json.mapper().readTree(unpack(release)) instanceof ObjectNode content
-                    ? Optional.of(content)
-                    : Optional.empty();
-        } catch (IOException | IllegalArgumentException e) {
-            // Helm cannot read it either.
+            // Go's decoder skips line breaks, as this one does.
+            Base64.Decoder base64 = Base64.getMimeDecoder();
+            byte[] packed = base64.decode(object.at("/data/release").textValue());
+            json = unpack(isSecret(object) ? base64.decode(packed) : packed);
+        } catch (ZipException | EOFException | IllegalArgumentException damaged) {
             return Optional.empty();
         }
+        if (Json.mapper().readTree(json) instanceof ObjectNode content) {
+            return Optional.of(content);
+        }
+        throw new IOException("not a release");
     }
 
     private static byte[] unpack(byte[] release) throws IOException {
@@ -118,44 +209,5 @@ public final class HelmRelease {
             throw new UncheckedIOException("memory cannot fail to be written", e);
         }
         return packed.toByteArray();
-    }
-
-    /** Replaces only the namespaces of objects in the manifest's text. */
-    private static String manifest(String text, UnaryOperator<String> map) {
-        var whole = new StringBuilder(text.length());
-        var document = new ArrayList<String>();
-        // Every line with its end.
-        for (String line : text.split("(?<=\n)", -1)) {
-            if (line.startsWith("---")) {
-                whole.append(document(document, map));
-                document.clear();
-            }
-            document.add(line);
-        }
-        return whole.append(document(document, map)).toString();
-    }
-
-    private static String document(List<String> lines, UnaryOperator<String> map) {
-        boolean isNamespace =
-                lines.stream().anyMatch(line -> IS_NAMESPACE.matcher(line).matches());
-        var document = new StringBuilder();
-        boolean inMetadata = false;
-        int indent = 0;
-        for (String line : lines) {
-            int blanks = line.length() - line.stripLeading().length();
-            if (!line.isBlank() && blanks == 0 && line.charAt(0) != '#') {
-                inMetadata = line.strip().equals("metadata:");
-                indent = 0;
-            } else if (inMetadata && indent == 0 && !line.isBlank() && line.charAt(blanks) != '#') {
-                indent = blanks;
-            }
-            Matcher field = NAMED.matcher(line);
-            boolean names = inMetadata
-                    && blanks == indent
-                    && field.lookingAt()
-                    && (isNamespace || field.group(2).equals("namespace"));
-            document.append(names ? field.group(1) + map.apply(field.group(3)) + line.substring(field.end()) : line);
-        }
-        return document.toString();
     }
 }

@@ -4,21 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.GroupKind;
-import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KindCatalog;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.Problem;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,58 +35,8 @@ class NamespaceMappingTest {
         assertThat(secret.path("stringData")).hasToString("{\"namespace\":\"shop\"}");
     }
 
-    /** Helm takes the namespace of an upgrade, and what it has to delete, from its record of the release. */
     @Test
-    void helmsReleasesMove() throws IOException {
-        String manifest = """
-                ---
-                # Source: web/templates/account.yaml
-                apiVersion: v1
-                kind: ServiceAccount
-                metadata:
-                    name: shop
-                    namespace: "shop"
-                    labels:
-                        namespace: shop
-                ---
-                apiVersion: v1
-                kind: ConfigMap
-                data:
-                  namespace: shop
-                metadata:
-                  namespace: shop # here
-                  name: shop
-                ---
-                apiVersion: v1
-                kind: Namespace
-                metadata:
-                  name: shop
-                """;
-        ObjectNode release =
-                Json.object().put("name", "web").put("namespace", "shop").put("manifest", manifest);
-        release.putArray("hooks").addObject().put("manifest", "metadata:\n  namespace: shop\n");
-        var gzip = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(gzip)) {
-            out.write(Json.bytes(release));
-        }
-        String record = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(gzip.toByteArray()));
-
-        var secret = Transformed.by(
-                MAPPING,
-                "{apiVersion: v1, kind: Secret, type: helm.sh/release.v1, metadata: {name: sh.helm.release.v1.web.v1, namespace: shop},"
-                        + " data: {release: %s}}".formatted(record));
-        byte[] packed = Base64.getDecoder()
-                .decode(Base64.getDecoder().decode(secret.at("/data/release").asText()));
-        JsonNode moved = Json.mapper().readTree(new GZIPInputStream(new ByteArrayInputStream(packed)));
-        assertThat(moved.path("namespace").asText()).isEqualTo("store");
-        assertThat(moved.at("/hooks/0/manifest").asText()).isEqualTo("metadata:\n  namespace: store\n");
-        assertThat(moved.path("manifest").asText())
-                .isEqualTo(manifest.replace("    namespace: \"shop\"", "    namespace: \"store\"")
-                        .replace("  namespace: shop # here", "  namespace: store # here")
-                        .replace(
-                                "kind: Namespace\nmetadata:\n  name: shop",
-                                "kind: Namespace\nmetadata:\n  name: store"));
-
+    void objectsOfHelmNameTheMovedRelease() {
         var owned = Transformed.by(
                 MAPPING,
                 "{apiVersion: v1, kind: Service, metadata: {name: a, namespace: shop, annotations: {meta.helm.sh/release-namespace: shop}}}");

@@ -138,7 +138,7 @@ final class ObjectApplier {
     }
 
     private DesiredState.Result asPlanned(PlanEntry entry, KubeObject source) {
-        DesiredState.Result result = desiredState.of(source, entry.kind());
+        DesiredState.Result result = desiredState.of(source, entry.kind(), entry.consequences());
         if (!(result instanceof DesiredState.Ready(KubeObject converted))) {
             return result;
         }

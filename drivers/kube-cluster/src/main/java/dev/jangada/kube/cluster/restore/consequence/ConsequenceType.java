@@ -69,6 +69,7 @@ public enum ConsequenceType implements Message {
     VOLUME_NOT_CHECKED("volume-not-checked", Category.NOTICE),
     VOLUME_EMPTY("volume-empty", Category.NOTICE),
     NEW_NODE_PORTS("new-node-ports", Category.NOTICE),
+    HELM_COPY_OMITS("helm-copy-omits", Category.NOTICE),
     HELM_ROLLED_BACK("helm-rolled-back", Category.NOTICE),
     HELM_RELEASE_MISSING("helm-release-missing", Category.NOTICE),
     ROLLOUT_HELD("rollout-held", Category.NOTICE),
@@ -93,11 +94,12 @@ public enum ConsequenceType implements Message {
             BACKEND_MISSING,
             HELM_REVERTS,
             HELM_RELEASE_MISSING,
+            HELM_COPY_OMITS,
             HELM_ROLLED_BACK,
             ROLLOUT_HELD,
             CONFIG_IN_USE);
-    private static final Set<ConsequenceType> DETAIL_IN_SENTENCE =
-            EnumSet.of(ARGO_CD_REVERTS, FLUX_REVERTS, HELM_REVERTS, HELM_RELEASE_MISSING, COPY_TRACKED, UNKNOWN);
+    private static final Set<ConsequenceType> DETAIL_IN_SENTENCE = EnumSet.of(
+            ARGO_CD_REVERTS, FLUX_REVERTS, HELM_REVERTS, HELM_RELEASE_MISSING, HELM_COPY_OMITS, COPY_TRACKED, UNKNOWN);
 
     /** The headings under which consequences are shown. */
     public enum Category {

@@ -87,7 +87,7 @@ final class KindPlanner {
     }
 
     void plan(KubeObject source) {
-        switch (context.desiredState().of(source, kind)) {
+        switch (desiredState(source)) {
             case DesiredState.LeftOut(Sanitizer.Reason reason) -> {
                 // It exists in the source, so it is not pruned.
                 boolean missing = live.take(namespace(source), source.name()).isEmpty();
@@ -114,6 +114,14 @@ final class KindPlanner {
                 context.findings().checkManagedFields(source);
             }
         }
+    }
+
+    private DesiredState.Result desiredState(KubeObject source) {
+        Optional<List<Consequence>> omissions = context.helmCopies().omissions(source);
+        DesiredState.Result result = context.desiredState().of(source, kind, omissions.orElse(List.of()));
+        return omissions.isEmpty() && result instanceof DesiredState.Ready
+                ? new DesiredState.Impossible(Reason.of(RestoreMessage.HELM_RECORD_UNREADABLE))
+                : result;
     }
 
     /** The object's namespace in the target. A manifest may name one for a cluster-scoped kind. */
@@ -404,18 +412,23 @@ final class KindPlanner {
         }
         builder.ownersLater(ownersLater)
                 .grant(context.grants().of(desired, source.key(), draft.live().isPresent()));
-        PlanEntry entry = context.data()
-                .withWarning(
-                        source, context.consequences().analyze(builder.build(), current, tree, Optional.of(source)));
+        PlanEntry analyzed = context.consequences().analyze(builder.build(), current, tree, Optional.of(source));
+        PlanEntry entry = with(
+                context.data().withWarning(source, analyzed),
+                context.helmCopies().omissions(source).orElseThrow());
         to.add(HelmRevision.of(desired)
                 .map(revision -> rollBack(entry, revision))
-                .or(() -> context.helm().of(source, entry.target()).map(consequence -> with(entry, consequence)))
+                .or(() ->
+                        context.helm().of(source, entry.target()).map(consequence -> with(entry, List.of(consequence))))
                 .orElse(entry));
     }
 
-    private static PlanEntry with(PlanEntry entry, Consequence more) {
+    private static PlanEntry with(PlanEntry entry, List<Consequence> more) {
+        if (more.isEmpty()) {
+            return entry;
+        }
         return entry.toBuilder()
-                .consequences(Stream.concat(entry.consequences().stream(), Stream.of(more))
+                .consequences(Stream.concat(entry.consequences().stream(), more.stream())
                         .toList())
                 .build();
     }
@@ -436,6 +449,6 @@ final class KindPlanner {
                     .get(kind, entry.namespace(), competitor.key().name())
                     .ifPresent(record -> delete(record, Optional.of(reason)));
         }
-        return with(entry, new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), ""));
+        return with(entry, List.of(new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), "")));
     }
 }

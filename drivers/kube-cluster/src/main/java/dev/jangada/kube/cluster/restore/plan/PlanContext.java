@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param comparison removes what only one of two compared sides has
  * @param data decides which PVCs get their backed-up files
  * @param helm finds what Helm does with restored parts of a release
+ * @param helmCopies decides what the copied record of a release lists
  * @param key the key of the plan's fingerprints
  */
 record PlanContext(
@@ -45,6 +46,7 @@ record PlanContext(
         Sanitizer comparison,
         DataRules data,
         HelmConsequences helm,
+        HelmCopies helmCopies,
         FingerprintKey key) {
 
     /** Removes what must not be restored. */

@@ -119,6 +119,7 @@ public final class Planner {
                         inventory,
                         ConsequenceAnalyzer.Origin.of(source, target) == ConsequenceAnalyzer.Origin.SAME_CLUSTER),
                 new HelmConsequences(source, this.target, objects, options, inventory::hasNamespace),
+                new HelmCopies(source, this.target, objects, options),
                 key);
     }
 

@@ -7,6 +7,8 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.VolumePolicy;
+import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.KubeObject;
@@ -15,9 +17,13 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.sanitize.RestoreHints;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.kube.model.transform.HelmRelease;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.problem.Problem;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Turns an object of the source into the object that the target should have: sanitized, at an API version that the target serves, changed as
@@ -78,6 +84,14 @@ public final class DesiredState {
      * @param kind the kind at the version that is written
      */
     public Result of(KubeObject object, ResourceKind kind) {
+        return of(object, kind, List.of());
+    }
+
+    /**
+     * Converts an object as the consequences of its entry say. They name what the copied record of a Helm release omits, which depends on
+     * the target as it was before the restore.
+     */
+    public Result of(KubeObject object, ResourceKind kind, List<Consequence> consequences) {
         try {
             return switch (sanitizer.apply(object)) {
                 case Sanitizer.LeftOut(Sanitizer.Reason reason) -> new LeftOut(reason);
@@ -88,7 +102,8 @@ public final class DesiredState {
                 }
                 case Sanitizer.Kept(KubeObject kept) ->
                     convert(kept, kind)
-                            .<Result>map(converted -> new Ready(transform(object.key(), converted, kind)))
+                            .<Result>map(converted ->
+                                    new Ready(transform(object.key(), omit(converted, consequences), kind)))
                             .orElseGet(() -> impossible(kept));
             };
         } catch (Problem problem) {
@@ -107,6 +122,19 @@ public final class DesiredState {
                 .obstacle(object)
                 .map(Reason::of)
                 .orElseGet(() -> Reason.of(RestoreMessage.VERSION_NOT_SERVED, object.apiVersion())));
+    }
+
+    private static KubeObject omit(KubeObject record, List<Consequence> consequences) {
+        Set<ObjectKey> omitted = consequences.stream()
+                .filter(consequence -> consequence.type() == ConsequenceType.HELM_COPY_OMITS)
+                .map(Consequence::object)
+                .collect(Collectors.toSet());
+        if (omitted.isEmpty()) {
+            return record;
+        }
+        ObjectNode tree = record.tree();
+        HelmRelease.remove(tree, omitted);
+        return KubeObject.of(tree);
     }
 
     private KubeObject transform(ObjectKey original, KubeObject object, ResourceKind kind) {

@@ -26,7 +26,9 @@ import java.util.function.BinaryOperator;
  */
 public record HelmRevision(ObjectKey key, String release, int number, boolean deployed) {
     private static final String PREFIX = "sh.helm.release.v1.";
-    private static final List<GroupKind> KINDS = List.of(new GroupKind("", "Secret"), new GroupKind("", "ConfigMap"));
+
+    /** The kinds in which Helm stores records. */
+    public static final List<GroupKind> KINDS = List.of(new GroupKind("", "Secret"), new GroupKind("", "ConfigMap"));
 
     /** Empty for any other object; only records are parsed. */
     public static Optional<HelmRevision> of(KubeObject object) {
