@@ -136,6 +136,12 @@ public interface Backend extends AutoCloseable {
         return () -> {};
     }
 
+    /**
+     * Makes the next listing of the snapshots come from the storage. A {@link RetryingBackend} reuses long ones for a short time, so what wraps
+     * one must pass this on.
+     */
+    default void expireListings() {}
+
     /** Returns the versions of the files; empty if this is not a bucket. Makes no request. */
     default Optional<Versions> versions() {
         return Optional.empty();

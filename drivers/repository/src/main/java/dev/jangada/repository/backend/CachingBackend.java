@@ -186,6 +186,11 @@ public final class CachingBackend implements Backend {
     }
 
     @Override
+    public void expireListings() {
+        inner.expireListings();
+    }
+
+    @Override
     public void close() {
         inner.close();
     }

@@ -28,6 +28,9 @@ public final class RetryingBackend implements Backend {
     /** How many callers want {@link #listingTwice}; shared with the nested storages. */
     private final AtomicInteger openScopes;
 
+    private final SnapshotListing snapshots =
+            new SnapshotListing(this::listed, () -> times(FileKind.SNAPSHOT), this::now);
+
     /** Wraps a backend, which is closed with this one. */
     public RetryingBackend(Backend inner, RetryPolicy policy) {
         this(inner, policy, new AtomicInteger());
@@ -51,10 +54,13 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public void save(Handle handle, Payload payload) {
-        trying(() -> {
-            inner.save(handle, payload);
-            return true;
-        });
+        snapshots.saving(
+                handle,
+                payload.length(),
+                () -> trying(() -> {
+                    inner.save(handle, payload);
+                    return true;
+                }));
     }
 
     /** An attempt whose response was lost may have created the file: an existing file with our content is ours. */
@@ -102,12 +108,21 @@ public final class RetryingBackend implements Backend {
         return openScopes::decrementAndGet;
     }
 
+    @Override
+    public void expireListings() {
+        snapshots.expire();
+    }
+
     private int listings() {
         return openScopes.get() > 0 ? 2 : 1;
     }
 
     @Override
     public Map<String, Instant> modificationTimes(FileKind kind) {
+        return kind == FileKind.SNAPSHOT ? snapshots.modificationTimes(listings() > 1) : times(kind);
+    }
+
+    private Map<String, Instant> times(FileKind kind) {
         var times = new HashMap<String, Instant>();
         for (int left = listings(); left > 0; left--) {
             times.putAll(trying(() -> inner.modificationTimes(kind)));
@@ -126,6 +141,10 @@ public final class RetryingBackend implements Backend {
      */
     @Override
     public void list(FileKind kind, Listing listing) {
+        snapshots.list(kind, listings() > 1).forEach(listing::file);
+    }
+
+    private Map<String, Long> listed(FileKind kind) {
         var files = new LinkedHashMap<String, Long>();
         for (int left = listings(); left > 0; left--) {
             trying(() -> {
@@ -133,15 +152,17 @@ public final class RetryingBackend implements Backend {
                 return true;
             });
         }
-        files.forEach(listing::file);
+        return files;
     }
 
     @Override
     public void remove(Handle handle) {
-        trying(() -> {
-            inner.remove(handle);
-            return true;
-        });
+        snapshots.removing(
+                handle,
+                () -> trying(() -> {
+                    inner.remove(handle);
+                    return true;
+                }));
     }
 
     /** Checks each kind separately: repeating all checks because one response was lost might never end. */

@@ -196,7 +196,10 @@ public final class Locks {
         files.backend().checkDeletePermission(kinds).ifPresent(refusal -> {
             throw refusal;
         });
-        return acquire(true);
+        RepositoryLock lock = acquire(true);
+        // What is removed must not depend on a listing from before the lock.
+        files.backend().expireListings();
+        return lock;
     }
 
     private RepositoryLock acquire(boolean exclusive) {
