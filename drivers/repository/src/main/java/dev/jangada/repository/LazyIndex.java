@@ -28,6 +28,11 @@ final class LazyIndex {
         return index;
     }
 
+    /** Takes the index from other files of the same repository, such as those in a cache. */
+    synchronized void loadFrom(EncryptedFiles other) {
+        index = ReloadableIndex.load(other);
+    }
+
     /** Returns the index with everything that other clients have written so far. */
     synchronized MasterIndex reload() {
         keepSuspects();

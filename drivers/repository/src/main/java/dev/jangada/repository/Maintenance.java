@@ -6,6 +6,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.Checker;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.documents.BackendErrors;
@@ -19,7 +20,9 @@ import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.prune.PrunePlan;
 import dev.jangada.repository.prune.PruneResult;
 import dev.jangada.repository.prune.Pruner;
+import dev.jangada.repository.read.Snapshots;
 import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.record.StoredRecord;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.repair.IndexRepairer;
 import dev.jangada.repository.write.WriteSettings;
@@ -50,18 +53,33 @@ record Maintenance(
         LazyIndex index,
         WriteSettings writing) {
 
-    CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
+    /** @param records the records whose files are in this repository */
+    CheckReport check(CheckScope scope, List<StoredRecord> records, CheckProgress progress) {
         Optional<RepositoryLock> lock = locks.lockSharedIfPermitted();
         try {
             Set<Id> suspects = index.suspects();
-            CheckReport report = new Checker(direct, progress)
-                    .check(pack -> read.includes(pack) || suspects.contains(pack), isThorough, record);
+            // A snapshot that another program has removed and pruned since the last listing would look damaged.
+            direct.backend().expireListings();
+            CheckReport report =
+                    new Checker(direct, cached, progress).check(scope.and(suspects::contains), record, records);
             index.checked(report.damagedPacks());
             lock.ifPresent(RepositoryLock::ensureHeld);
             lock.ifPresent(RepositoryLock::close);
             return report.withLockProblem(lock.flatMap(RepositoryLock::deletionProblem));
         } finally {
             lock.ifPresent(RepositoryLock::close);
+        }
+    }
+
+    /** See {@link Repository#repairRecord}. */
+    List<String> repairRecord(StoredRecord stored) {
+        Set<String> damaged = stored.damage(all -> all).keySet();
+        if (damaged.isEmpty()) {
+            return List.of();
+        }
+        try (var _ = locks.lockShared();
+                var _ = direct.backend().listingTwice()) {
+            return stored.rewrite() ? List.copyOf(damaged) : List.of();
         }
     }
 
@@ -101,6 +119,7 @@ record Maintenance(
                 if (!BackendErrors.isDiskFull(e) || left.isEmpty()) {
                     throw e;
                 }
+                direct.backend().expireListings();
                 requireAll(staying);
                 check.run();
                 Id first = left.remove();
@@ -152,7 +171,7 @@ record Maintenance(
             Set<Id> snapshots = record.requireComplete();
             var pruner = new Pruner(lock.fence(cached), lock, damaged);
             try {
-                PrunePlan plan = pruner.plan(snapshots, pruning);
+                PrunePlan plan = pruner.plan(snapshots, new Snapshots(cached, record).fromRecord(snapshots), pruning);
                 result = consent.test(plan) ? Optional.of(pruner.run(plan, writing, protect)) : Optional.empty();
                 result.ifPresent(_ -> record.tidy(snapshots, true));
             } catch (Problem e) {

@@ -11,6 +11,7 @@ import dev.jangada.repository.backend.RetryingBackend;
 import dev.jangada.repository.backend.UploadLock;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
@@ -21,6 +22,7 @@ import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.documents.StatusFile;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.RepositoryConfig;
+import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.index.ReloadableIndex;
 import dev.jangada.repository.lock.LocalLockRegistry;
@@ -37,6 +39,7 @@ import dev.jangada.repository.read.Snapshots;
 import dev.jangada.repository.record.RecordFiles;
 import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.record.SnapshotLosses;
+import dev.jangada.repository.record.StoredRecord;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.repository.versions.OldVersions;
 import dev.jangada.repository.versions.VersionedBucket;
@@ -84,6 +87,9 @@ public final class Repository implements AutoCloseable {
     /** The record of the nested repository; empty if this one has no record either. */
     private final Optional<RecordFiles> nestedRecord;
 
+    /** The record of this repository; empty if it has none. */
+    private final Optional<RecordFiles> ownRecord;
+
     private final Writers writers;
     private final NestedRepository nested;
 
@@ -127,6 +133,7 @@ public final class Repository implements AutoCloseable {
             Backend connection,
             Optional<RecordFiles> recordFiles) {
         this.outer = outer;
+        this.ownRecord = recordFiles;
 
         this.connection = connection;
         this.damageLog = outer == null ? new DamageLog(new RecentFiles(direct, opening.key())) : outer.damageLog;
@@ -456,9 +463,26 @@ public final class Repository implements AutoCloseable {
 
     /** The snapshots whose files are damaged in the storage, even if the local cache still has them. */
     public Set<Id> damagedSnapshots() {
-        Set<Id> damaged = ConcurrentHashMap.newKeySet();
-        var _ = new Snapshots(new EncryptedFiles(direct, unlocked.key()), record).all((id, _) -> damaged.add(id));
-        return damaged;
+        return new Snapshots(uncachedFiles(), record).damaged();
+    }
+
+    private EncryptedFiles uncachedFiles() {
+        return new EncryptedFiles(direct, unlocked.key());
+    }
+
+    /**
+     * Returns this outer repository without its cache, to verify what the storage holds. Only if there are many index files, those that
+     * earlier processes have saved come from the cache: checks read them in turn. The result is closed with this repository.
+     */
+    public Repository forVerification() {
+        var uncached = new Repository(
+                direct, unlocked, options.withCache(Optional.empty()), null, Set.of(), connection, ownRecord);
+        if (hasCache()
+                && files().list(FileKind.INDEX).size() > Snapshots.FEW_FILES
+                && IndexLoader.areIntact(uncachedFiles(), index.get().index().savedFiles())) {
+            uncached.index.loadFrom(files());
+        }
+        return uncached;
     }
 
     /**
@@ -611,23 +635,49 @@ public final class Repository implements AutoCloseable {
 
     /** Checks the repository and reports progress. */
     public CheckReport check(PackSelection read, CheckProgress progress) {
-        return check(read, true, progress);
+        return check(CheckScope.structureAnd(read), progress);
     }
 
     /**
      * Checks the repository. The packs in the {@link #damageLog} and the {@link #suspectPacks} are always read, so that a good result never hides a bad one.
-     *
-     * @param isThorough whether all trees are read even if nothing suggests that data is lost
+     * For the same reason, all other files are read while damage is known, or if the storage cannot hold the log.
      */
-    public CheckReport check(PackSelection read, boolean isThorough, CheckProgress progress) {
+    public CheckReport check(CheckScope wanted, CheckProgress progress) {
         requireSame();
         DamageLog.State known = damageLog.read(scope);
-        return maintenance.check(
-                pack -> read.includes(pack)
-                        || known.damage().packs().contains(pack)
-                        || !known.unreadable().isEmpty(),
-                isThorough || !known.isEmpty(),
-                progress);
+        CheckScope read = wanted;
+        if (!known.isEmpty()) {
+            read = CheckScope.structureAnd(wanted.packs())
+                    .and(pack -> known.damage().packs().contains(pack)
+                            || !known.unreadable().isEmpty());
+        } else if (wanted.share().isPresent()
+                && (outer == null ? direct : outer.direct).checkRecentFiles().isPresent()) {
+            read = wanted.withAllFiles();
+        }
+        return maintenance.check(read, storedRecords(), progress);
+    }
+
+    /** The files of both records are in the outer repository. */
+    private List<StoredRecord> storedRecords() {
+        if (ownRecord.isEmpty() || nestedRecord.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                new StoredRecord(ownRecord.get(), uncachedFiles(), FileKind.RECORD),
+                new StoredRecord(nestedRecord.get(), uncachedFiles(), FileKind.VOLUME_RECORD));
+    }
+
+    /**
+     * Replaces damaged files of both records of snapshots, if this machine has intact copies. It accepts no loss, and needs no permission to
+     * delete.
+     *
+     * @return the paths of the files that were replaced
+     */
+    public List<String> repairRecord() {
+        requireSame();
+        return storedRecords().stream()
+                .flatMap(stored -> maintenance.repairRecord(stored).stream())
+                .toList();
     }
 
     /**

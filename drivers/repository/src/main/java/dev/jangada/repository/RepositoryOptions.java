@@ -57,8 +57,12 @@ public record RepositoryOptions(
     }
 
     public RepositoryOptions withCache(Path directory) {
+        return withCache(Optional.of(directory));
+    }
+
+    RepositoryOptions withCache(Optional<Path> directory) {
         return new RepositoryOptions(
-                Optional.of(directory),
+                directory,
                 retryPolicy,
                 clock,
                 identity,

@@ -51,6 +51,7 @@ record RepositoryPair(Repository source, Repository target) {
                     source.files(),
                     source.record(),
                     target.writers().filesUnder(writing),
+                    target.record(),
                     writing,
                     () -> target.writers().index(true),
                     target.writeSettings(),

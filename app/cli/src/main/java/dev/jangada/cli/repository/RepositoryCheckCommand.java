@@ -205,6 +205,10 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         } else if (report.isHealed()) {
             terminal.note(
                     RepositoryCommandMessage.CHECK_HEALED, access.followUp(jangada, "jangada", "backup", "prune"));
+        } else if (report.hasDamagedRecordFile()) {
+            terminal.note(
+                    RepositoryCommandMessage.CHECK_REPAIR_RECORD,
+                    access.followUp(jangada, "jangada", "repository", "repair"));
         } else if (report.hasDamagedSnapshotFile()) {
             terminal.note(
                     RepositoryCommandMessage.CHECK_REPAIR_SNAPSHOTS,

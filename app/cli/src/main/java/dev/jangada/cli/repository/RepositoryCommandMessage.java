@@ -52,6 +52,7 @@ public enum RepositoryCommandMessage implements Message {
     CHECK_DAMAGED,
     CHECK_REPLACE,
     CHECK_REPAIR_SNAPSHOTS,
+    CHECK_REPAIR_RECORD,
     CHECK_UPDATE_COPY,
     FINDING_DAMAGED_FILE,
     FINDING_MISSING_PACK,

@@ -14,7 +14,7 @@ public sealed interface CheckFinding {
     }
 
     /**
-     * A corrupt config, key, index, snapshot or recent file.
+     * A corrupt config, key, index, snapshot, record or recent file.
      *
      * @param path below the repository's root
      * @param why the reason

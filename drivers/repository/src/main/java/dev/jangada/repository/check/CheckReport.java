@@ -60,6 +60,11 @@ public record CheckReport(
         return hasDamagedFile(FileKind.SNAPSHOT);
     }
 
+    /** Whether a file of the record of snapshots is corrupt. */
+    public boolean hasDamagedRecordFile() {
+        return hasDamagedFile(FileKind.RECORD) || hasDamagedFile(FileKind.VOLUME_RECORD);
+    }
+
     private boolean hasDamagedFile(FileKind kind) {
         return findings.stream()
                 .anyMatch(finding -> finding instanceof CheckFinding.DamagedFile file

@@ -25,6 +25,7 @@ import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.record.StoredRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +52,7 @@ public final class Checker {
     private static final int PACKS_AT_A_TIME = 2;
 
     private final EncryptedFiles files;
+    private final EncryptedFiles cached;
     private final CheckProgress progress;
     private final Backend backend;
     private final PackChecker packs;
@@ -62,7 +64,13 @@ public final class Checker {
     private final List<Id> damagedSnapshots = Collections.synchronizedList(new ArrayList<>());
 
     public Checker(EncryptedFiles files, CheckProgress progress) {
+        this(files, files, progress);
+    }
+
+    /** @param cached supplies the index and the trees to a check that reads only a share of the files, until it finds damage */
+    public Checker(EncryptedFiles files, EncryptedFiles cached, CheckProgress progress) {
         this.files = files;
+        this.cached = cached;
         this.progress = progress;
         this.backend = files.backend();
         this.packs = new PackChecker(backend, files.key());
@@ -71,23 +79,28 @@ public final class Checker {
     /**
      * Runs the check.
      *
-     * @param read which packs to read completely
-     * @param isThorough whether all trees are read even if nothing else suggests that data is lost. That takes a request for each tree
      * @param record its snapshots are checked even if the listing omits them, or their files are damaged
+     * @param records the records whose files are in this repository
      */
-    public CheckReport check(PackSelection read, boolean isThorough, RecordOfSnapshots record) {
+    public CheckReport check(CheckScope scope, RecordOfSnapshots record, List<StoredRecord> records) {
+        PackSelection read = scope.packs();
         // Snapshots first: everything they need was indexed before they were written.
-        checkSnapshots(record.recorded());
+        checkSnapshots(scope, record);
         snapshots.putAll(record.snapshots(Set.copyOf(damagedSnapshots)));
         damagedSnapshots.removeIf(snapshots::containsKey);
         checkKeys();
         checkRecentFiles();
-        MasterIndex index = IndexLoader.load(files, (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));
+        records.forEach(stored -> checkRecord(scope, stored));
+        MasterIndex index = IndexLoader.load(
+                isShareOfIndexIntact(scope) ? cached : files,
+                (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));
         checkPacks(index, read);
-
-        TreeChecker survey = survey(index);
+        // The packs of the trees are read in their turn, like all others.
+        boolean mayUseCache =
+                scope.readsShareOf(snapshots.size()) && findings.stream().noneMatch(CheckFinding::isDamage);
+        TreeChecker survey = survey(mayUseCache ? cached.backend() : backend, index);
         // A lost index file leaves packs that the index lacks, which is a finding.
-        boolean readsTrees = isThorough
+        boolean readsTrees = scope.isThorough()
                 || !findings.isEmpty()
                 || !snapshots.values().stream().allMatch(snapshot -> index.contains(Blob.tree(snapshot.tree())));
         if (readsTrees) {
@@ -120,7 +133,7 @@ public final class Checker {
     public Set<Id> completeTrees(Collection<Id> roots, PackSelection read) {
         MasterIndex index = IndexLoader.load(files);
         checkPacks(index, read);
-        TreeChecker survey = survey(index);
+        TreeChecker survey = survey(backend, index);
         survey.read(roots, progress);
         return roots.stream()
                 .filter(root -> survey.totals(root).lostFiles() == 0
@@ -128,16 +141,43 @@ public final class Checker {
                 .collect(Collectors.toSet());
     }
 
-    private TreeChecker survey(MasterIndex index) {
+    private TreeChecker survey(Backend trees, MasterIndex index) {
         return new TreeChecker(
-                new BlobReader(backend, files.key(), index),
+                new BlobReader(trees, files.key(), index),
                 backend.connections(),
                 blob -> isReadable(index, blob),
                 (id, why) -> badTree(index, id, why));
     }
 
-    private void checkSnapshots(Set<Id> recorded) {
-        Workers.forEach(files.sizes(FileKind.SNAPSHOT, recorded).keySet(), backend.connections(), id -> {
+    /** Whether only a share of the index files must be read, and none of those is damaged. */
+    private boolean isShareOfIndexIntact(CheckScope scope) {
+        if (scope.share().isEmpty() || cached.equals(files)) {
+            return false;
+        }
+        List<Id> all = files.list(FileKind.INDEX);
+        return scope.readsShareOf(all.size()) && IndexLoader.areIntact(files, scope.choose(all));
+    }
+
+    private void checkRecord(CheckScope scope, StoredRecord stored) {
+        stored.damage(scope::choose).forEach((path, why) -> findings.add(new CheckFinding.DamagedFile(path, why)));
+    }
+
+    private void checkSnapshots(CheckScope scope, RecordOfSnapshots record) {
+        var left =
+                new HashSet<>(files.sizes(FileKind.SNAPSHOT, record.recorded()).keySet());
+        List<Id> chosen = scope.choose(left);
+        readSnapshots(chosen);
+        chosen.forEach(left::remove);
+        // One damaged file is a reason to read all.
+        if (damagedSnapshots.isEmpty()) {
+            snapshots.putAll(record.snapshots(left));
+            left.removeIf(snapshots::containsKey);
+        }
+        readSnapshots(left);
+    }
+
+    private void readSnapshots(Collection<Id> ids) {
+        Workers.forEach(ids, backend.connections(), id -> {
             try {
                 snapshots.put(id, Snapshot.parse(files.read(FileKind.SNAPSHOT, id)));
             } catch (MissingFileException forgottenMeanwhile) {

@@ -51,6 +51,11 @@ public record ScrubPosition(double next, Instant at, Duration interval, double o
         };
     }
 
+    /** Returns what a run reads. Snapshot, index and record files take their turns by their IDs too. */
+    public CheckScope scope(Instant now) {
+        return new CheckScope(packs(now), completesRound(now), Optional.of(packs(now)));
+    }
+
     /** Whether a run completes a round. */
     public boolean completesRound(Instant now) {
         return next + share(now) >= 1;

@@ -7,6 +7,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
+import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
@@ -14,6 +15,7 @@ import dev.jangada.repository.format.SnapshotCopy;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.read.BlobReader;
+import dev.jangada.repository.read.Snapshots;
 import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.write.BlobWriter;
 import dev.jangada.repository.write.WriteSettings;
@@ -40,10 +42,12 @@ public final class SnapshotCopier {
     private final EncryptedFiles from;
     private final RecordOfSnapshots fromRecord;
     private final EncryptedFiles to;
+    private final RecordOfSnapshots toRecord;
     private final RepositoryLock lock;
     private final Supplier<MasterIndex> toIndex;
     private final WriteSettings settings;
     private final LongConsumer onRead;
+    private final MasterIndex index;
     private BlobWriter writer;
     private BlobCopier blobs;
     private final Set<Id> damagedPacks = new HashSet<>();
@@ -70,6 +74,7 @@ public final class SnapshotCopier {
             EncryptedFiles from,
             RecordOfSnapshots fromRecord,
             EncryptedFiles to,
+            RecordOfSnapshots toRecord,
             RepositoryLock lock,
             Supplier<MasterIndex> toIndex,
             WriteSettings settings,
@@ -78,10 +83,11 @@ public final class SnapshotCopier {
         this.from = from;
         this.fromRecord = fromRecord;
         this.to = to;
+        this.toRecord = toRecord;
         this.lock = lock;
         this.toIndex = toIndex;
         this.settings = settings;
-        MasterIndex index = toIndex.get();
+        this.index = toIndex.get();
         this.damagedTarget = index.distrusted().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlobReader(to.backend(), to.key(), index));
@@ -144,14 +150,25 @@ public final class SnapshotCopier {
     }
 
     private void readTargetSnapshots() {
-        Workers.forEach(to.list(FileKind.SNAPSHOT), to.backend().connections(), id -> {
+        List<Id> listed = to.list(FileKind.SNAPSHOT);
+        Map<Id, byte[]> recorded = recorded(toRecord, listed);
+        Workers.forEach(listed, to.backend().connections(), id -> {
             try {
-                note(id, to.read(FileKind.SNAPSHOT, id));
+                note(id, recorded.containsKey(id) ? recorded.get(id) : to.read(FileKind.SNAPSHOT, id));
             } catch (MalformedException | MissingFileException copiedAgain) {
                 // A check of the target reports damage. A stale listing names files that were removed.
                 return;
             }
         });
+    }
+
+    /** What a record has of some snapshots, if they are too many to load each file. */
+    private static Map<Id, byte[]> recorded(RecordOfSnapshots record, Collection<Id> ids) {
+        var documents = new HashMap<Id, byte[]>();
+        if (ids.size() > Snapshots.FEW_FILES) {
+            record.forEachDocument(new HashSet<>(ids), documents::put);
+        }
+        return documents;
     }
 
     private synchronized void note(Id id, byte[] document) throws MalformedException {
@@ -166,9 +183,10 @@ public final class SnapshotCopier {
 
     private List<Chosen> oldestFirst(Collection<Id> snapshots, BiConsumer<Id, Problem> damaged) {
         var chosen = new ArrayList<Chosen>();
+        Map<Id, byte[]> recorded = recorded(fromRecord, snapshots);
         for (Id id : snapshots) {
             try {
-                byte[] document = sourceDocument(id);
+                byte[] document = recorded.containsKey(id) ? recorded.get(id) : sourceDocument(id);
                 chosen.add(new Chosen(id, document, Snapshot.parse(document)));
             } catch (MalformedException e) {
                 damaged.accept(id, from.damaged(FileKind.SNAPSHOT, id, e));
@@ -192,7 +210,8 @@ public final class SnapshotCopier {
         try {
             Optional<Id> before = findCopy(chosen);
             Id root = chosen.snapshot().tree();
-            boolean isComplete = roots.contains(root) && isIntactInTarget(root);
+            // Another program may have removed and pruned a snapshot since it was listed.
+            boolean isComplete = roots.contains(root) && index.contains(Blob.tree(root)) && isIntactInTarget(root);
             if (before.isPresent() && isComplete) {
                 return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0);
             }

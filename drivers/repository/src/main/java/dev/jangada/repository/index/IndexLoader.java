@@ -9,6 +9,7 @@ import dev.jangada.repository.format.IndexDocument;
 import dev.jangada.repository.format.MalformedException;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /** Loads the index files of a repository into memory. */
@@ -43,6 +44,19 @@ public final class IndexLoader {
         var index = new MasterIndex();
         readInto(index, files, list(files), Names.NONE, damaged);
         return index;
+    }
+
+    /** Whether some index files can be read, and have the content that their names promise. */
+    public static boolean areIntact(EncryptedFiles files, Collection<Id> ids) {
+        var isIntact = new AtomicBoolean(true);
+        Workers.forEach(ids, files.backend().connections(), id -> {
+            try {
+                var _ = files.read(FileKind.INDEX, id);
+            } catch (MalformedException | MissingFileException e) {
+                isIntact.set(false);
+            }
+        });
+        return isIntact.get();
     }
 
     /** Lists the index files twice: data that the index lacks counts as lost, and retention does not keep backups that have lost data. */

@@ -76,7 +76,7 @@ public final class MasterIndex {
     }
 
     /** Returns the index files of {@link #addSaved}. */
-    synchronized Set<Id> savedFiles() {
+    public synchronized Set<Id> savedFiles() {
         return Set.copyOf(savedFiles);
     }
 

@@ -24,6 +24,7 @@ import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.read.BlobReader;
+import dev.jangada.repository.read.ReadAheadBackend;
 import dev.jangada.repository.write.BlobWriter;
 import dev.jangada.repository.write.IndexFiles;
 import dev.jangada.repository.write.WriteSettings;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -49,6 +51,9 @@ public final class Pruner {
      * Nobody else writes during a prune. The hour is for a client that has not yet noticed that its lock was removed.
      */
     private static final Duration LEFTOVERS = Duration.ofHours(1);
+
+    /** If more blobs are copied from a pack, its unused parts are fetched with them. */
+    private static final int MAX_BLOB_REQUESTS = 32;
 
     private final EncryptedFiles files;
     private final Backend backend;
@@ -84,11 +89,15 @@ public final class Pruner {
      * Plans the prune.
      *
      * @param snapshots the IDs of all snapshots, which the record has confirmed
+     * @param known those whose files need not be read
      * @throws Problem if the repository is corrupt, because pruning could make it worse
      */
-    public PrunePlan plan(Set<Id> snapshots, PruneOptions options) {
+    public PrunePlan plan(Set<Id> snapshots, Map<Id, Snapshot> known, PruneOptions options) {
         Set<Id> roots = ConcurrentHashMap.newKeySet();
-        Workers.forEach(snapshots, backend.connections(), id -> roots.add(root(id)));
+        Workers.forEach(
+                snapshots,
+                backend.connections(),
+                id -> roots.add(known.containsKey(id) ? known.get(id).tree() : root(id)));
         used.addBelow(roots);
         return new PrunePlanner(backend, index, used, options).plan();
     }
@@ -245,12 +254,17 @@ public final class Pruner {
     }
 
     private void repack(Id pack, BlobWriter writer) {
-        for (PackedBlob packed : used.neededFrom(pack, index.blobs(pack))) {
+        List<PackedBlob> needed = used.neededFrom(pack, index.blobs(pack));
+        // A pack of audit records has thousands of blobs. Of a damaged pack, only the needed parts may be readable.
+        Backend source = needed.size() > MAX_BLOB_REQUESTS && !used.knownAsDamaged(pack)
+                ? new ReadAheadBackend(backend, index)
+                : backend;
+        for (PackedBlob packed : needed) {
             var handle =
                     new Handle(FileKind.PACK, pack.toString(), packed.blob().type() == BlobType.TREE);
             byte[] encrypted;
             try {
-                encrypted = backend.load(handle, packed.offset(), packed.length());
+                encrypted = source.load(handle, packed.offset(), packed.length());
                 // Verified, so that corrupt data is not copied.
                 BlobReader.decryptVerified(packed, encrypted, 0, files.key());
             } catch (MalformedException | MissingFileException | TruncatedFileException e) {

@@ -184,7 +184,9 @@ class FindingReasonTest {
         });
         var checker = new Checker(new EncryptedFiles(silent, files.key()), CheckProgress.NONE);
         assertThatThrownBy(() -> checker.check(
-                        PackSelection.none(), true, new RecordOfSnapshots(Optional.empty(), files, () -> {})))
+                        CheckScope.structureAnd(PackSelection.none()),
+                        new RecordOfSnapshots(Optional.empty(), files, () -> {}),
+                        List.of()))
                 .isInstanceOfSatisfying(
                         Problem.class, told -> assertThat(told.exitCode()).isEqualTo(ExitCode.FAILED));
     }

@@ -118,7 +118,10 @@ public final class VerifyBackup implements AutoCloseable {
     private final Repository repository;
     private final Backup backup;
 
-    private VerifyBackup(Cluster cluster, Repository repository, Backup backup) {
+    private final boolean closesRepository;
+
+    private VerifyBackup(Cluster cluster, Repository repository, Backup backup, boolean closesRepository) {
+        this.closesRepository = closesRepository;
         this.cluster = cluster;
         this.repository = repository;
         this.backup = backup;
@@ -145,11 +148,22 @@ public final class VerifyBackup implements AutoCloseable {
         try {
             Backup backup = chooser.apply(new Backups(repository));
             requireSnapshotFile(repository, backup);
-            return new VerifyBackup(cluster, repository, backup);
+            return new VerifyBackup(cluster, repository, backup, true);
         } catch (RuntimeException e) {
             repository.close();
             throw e;
         }
+    }
+
+    /**
+     * Uses a repository that is open, and stays so. See {@link Repository#forVerification} for what is read from the storage.
+     *
+     * @throws Problem if the snapshot file of the backup is missing or damaged
+     */
+    public static VerifyBackup plan(Cluster cluster, Repository open, Backup backup) {
+        Repository repository = open.forVerification();
+        requireSnapshotFile(repository, backup);
+        return new VerifyBackup(cluster, repository, backup, false);
     }
 
     /** The cache and the record stand in for a damaged file, but restic cannot read the backup without it. */
@@ -278,6 +292,8 @@ public final class VerifyBackup implements AutoCloseable {
 
     @Override
     public void close() {
-        repository.close();
+        if (closesRepository) {
+            repository.close();
+        }
     }
 }

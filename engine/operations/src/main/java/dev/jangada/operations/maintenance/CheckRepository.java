@@ -11,14 +11,17 @@ import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.index.MasterIndex;
@@ -35,7 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +48,8 @@ import java.util.stream.Stream;
 public final class CheckRepository {
     /** Runs of volume backups read the volume data. If none has for so long, the run of the other backups does. */
     private static final Duration MAX_VOLUME_SCRUB_AGE = Duration.ofDays(8);
+
+    private static final CheckScope STRUCTURE = CheckScope.structureAnd(PackSelection.none());
 
     private static final String SCRUB_FILE = "scrub.json";
     private static final String VOLUME_SCRUB_FILE = "volumescrub.json";
@@ -127,8 +132,10 @@ public final class CheckRepository {
      */
     public Result run(PackSelection packs, CheckProgress progress) {
         DamageRecorder recorder = recorder();
-        CheckReport outer = recorder.checkOuter(packs, true, progress).report();
-        DamageRecorder.Volumes volumes = recorder.checkVolumes(packs, true, Optional.empty(), progress);
+        CheckReport outer =
+                recorder.checkOuter(CheckScope.structureAnd(packs), progress).report();
+        DamageRecorder.Volumes volumes =
+                recorder.checkVolumes(CheckScope.structureAnd(packs), Optional.empty(), progress);
         boolean isAnyAffected =
                 volumes.report().filter(report -> !report.affected().isEmpty()).isPresent();
         return new Result(
@@ -176,9 +183,9 @@ public final class CheckRepository {
     }
 
     private Scrub scrubBoth() {
-        Scrub outer = nextShare(SCRUB_FILE, repository.location(), (packs, isThorough) -> {
+        Scrub outer = nextShare(SCRUB_FILE, repository.location(), share -> {
             DamageRecorder recorder = recorder();
-            DamageRecorder.Outer found = recorder.checkOuter(packs, isThorough, CheckProgress.NONE);
+            DamageRecorder.Outer found = recorder.checkOuter(share, CheckProgress.NONE);
             return new Scrub(found.report().bytesRead(), found.damage().of(cluster.name()), recorder.finish());
         });
         var catalog = RepositoryCatalog.of(repository);
@@ -188,9 +195,7 @@ public final class CheckRepository {
         boolean isSuspect = !repository.damageLog().read(DamageLog.Scope.NESTED).isEmpty()
                 || !DamageRecorder.missing(catalog).isEmpty()
                 || !recorded().volumeLosses().isEmpty();
-        return isSuspect
-                ? outer.and(volumes(recorder(), PackSelection.none(), true, Optional.empty(), CheckProgress.NONE))
-                : outer;
+        return isSuspect ? outer.and(volumes(recorder(), STRUCTURE, Optional.empty(), CheckProgress.NONE)) : outer;
     }
 
     private boolean isVolumeScrubOverdue() {
@@ -214,14 +219,14 @@ public final class CheckRepository {
         return nextShare(
                 VOLUME_SCRUB_FILE,
                 repository.nested().orElse(repository).location(),
-                (packs, isThorough) -> volumes(recorder(), packs, isThorough, newest, CheckProgress.NONE));
+                share -> volumes(recorder(), share, newest, CheckProgress.NONE));
     }
 
-    private Scrub nextShare(String file, String location, BiFunction<PackSelection, Boolean, Scrub> check) {
+    private Scrub nextShare(String file, String location, Function<CheckScope, Scrub> check) {
         Instant now = cluster.clock().instant();
         ScrubPosition position = position(file).orElseGet(() -> ScrubPosition.first(now));
         var _ = save(file, position.begun(now));
-        Scrub scrub = check.apply(position.packs(now), position.completesRound(now));
+        Scrub scrub = check.apply(position.scope(now));
         ScrubPosition next = position.finished(now);
         var warnings = new ArrayList<>(scrub.warnings());
         save(file, next).ifPresent(warnings::add);
@@ -258,20 +263,18 @@ public final class CheckRepository {
         PackSelection packs =
                 repository.nested().map(volumes -> packs(volumes, needs)).orElseGet(PackSelection::none);
         return volumes(
-                new DamageRecorder(cluster, repository, storesResult), packs, true, Optional.of(backup), progress);
+                new DamageRecorder(cluster, repository, storesResult),
+                CheckScope.structureAnd(packs),
+                Optional.of(backup),
+                progress);
     }
 
     private DamageRecorder recorder() {
         return new DamageRecorder(cluster, repository, /* stores= */ true);
     }
 
-    private Scrub volumes(
-            DamageRecorder recorder,
-            PackSelection packs,
-            boolean isThorough,
-            Optional<Backup> read,
-            CheckProgress progress) {
-        DamageRecorder.Volumes found = recorder.checkVolumes(packs, isThorough, read, progress);
+    private Scrub volumes(DamageRecorder recorder, CheckScope scope, Optional<Backup> read, CheckProgress progress) {
+        DamageRecorder.Volumes found = recorder.checkVolumes(scope, read, progress);
         return new Scrub(
                 found.report().map(CheckReport::bytesRead).orElse(0L),
                 found.damage().of(read.map(Backup::cluster).or(cluster::name)),
@@ -299,6 +302,29 @@ public final class CheckRepository {
     }
 
     /**
+     * Replaces the damaged files of the record of snapshots that this machine has intact. A failure is a warning.
+     *
+     * @return whether it has replaced any
+     */
+    boolean repairRecord() {
+        try {
+            List<String> replaced = repository.repairRecord();
+            replaced.forEach(path -> cluster.notices()
+                    .announce(new Problem(
+                            ExitCode.DONE, UpkeepMessage.RECORD_FILE_REPLACED, path, repository.location())));
+            return !replaced.isEmpty();
+        } catch (Problem problem) {
+            cluster.notices().warn(UpkeepMessage.RECORD_NOT_REPAIRED, repository.location(), problem);
+            return false;
+        }
+    }
+
+    private static boolean isOfRecord(KnownDamage.Loss loss) {
+        return Stream.of(FileKind.RECORD, FileKind.VOLUME_RECORD)
+                .anyMatch(kind -> loss.id().startsWith(kind.directory() + "/"));
+    }
+
+    /**
      * Records what the open repository could not read, and ends the records of what is healed or gone. If nothing is known or suspected,
      * this takes one listing. It never fails the work that it follows.
      *
@@ -320,13 +346,16 @@ public final class CheckRepository {
                 boolean isSuspect = suspects.contains(known.scope()) || !known.isEmpty();
                 switch (known.scope()) {
                     case OUTER -> {
+                        if (known.damage().losses().stream().anyMatch(CheckRepository::isOfRecord)) {
+                            repairRecord();
+                        }
                         if (isSuspect || !repository.suspectPacks().isEmpty()) {
-                            recorder.checkOuter(PackSelection.none(), true, CheckProgress.NONE);
+                            recorder.checkOuter(STRUCTURE, CheckProgress.NONE);
                         }
                     }
                     case NESTED -> {
                         if (isSuspect || repository.nestedRepository().hasSuspectPacks()) {
-                            recorder.checkVolumes(PackSelection.none(), true, Optional.empty(), CheckProgress.NONE);
+                            recorder.checkVolumes(STRUCTURE, Optional.empty(), CheckProgress.NONE);
                         }
                     }
                 }

@@ -18,6 +18,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.DamageReason;
@@ -68,13 +69,13 @@ final class DamageRecorder {
         this.stores = stores;
     }
 
-    Outer checkOuter(PackSelection packs, boolean isThorough, CheckProgress progress) {
+    Outer checkOuter(CheckScope scope, CheckProgress progress) {
         DamageLog.State before = repository.damageLog().read(DamageLog.Scope.OUTER);
         Instant begun = cluster.clock().instant();
         // Without the damage log, only reading everything can show that a backup is healed.
         boolean isLogLost = before.isEmpty() && hasDamagedBackup(RepositoryCatalog.of(repository));
         CheckReport report =
-                repository.check(isLogLost ? PackSelection.all() : packs, isThorough || isLogLost, progress);
+                repository.check(isLogLost ? CheckScope.structureAnd(PackSelection.all()) : scope, progress);
         report.lockProblem().ifPresent(warnings::add);
         if (before.isEmpty() && !isLogLost && report.isIntact()) {
             return new Outer(report, new OpenDamage(Set.of()));
@@ -123,7 +124,7 @@ final class DamageRecorder {
      *
      * @param read the backup whose verification this is; without one, an audit record is stored only if the verdict changes
      */
-    Volumes checkVolumes(PackSelection packs, boolean isThorough, Optional<Backup> read, CheckProgress progress) {
+    Volumes checkVolumes(CheckScope scope, Optional<Backup> read, CheckProgress progress) {
         DamageLog.State before = repository.damageLog().read(DamageLog.Scope.NESTED);
         Instant begun = cluster.clock().instant();
         var catalog = RepositoryCatalog.of(repository);
@@ -141,8 +142,10 @@ final class DamageRecorder {
         Optional<CheckReport> report = repository
                 .nested()
                 .map(volumes -> volumes.check(
-                        pack -> packs.includes(pack) || unexplained.stream().anyMatch(more -> more.includes(pack)),
-                        isThorough || !unexplained.isEmpty(),
+                        unexplained.isEmpty()
+                                ? scope
+                                : CheckScope.structureAnd(scope.packs())
+                                        .and(pack -> unexplained.stream().anyMatch(more -> more.includes(pack))),
                         progress));
         report.flatMap(CheckReport::lockProblem).ifPresent(warnings::add);
         MissingVolumes missing = missing(catalog);

@@ -122,8 +122,10 @@ public final class RepairRepository {
         var recorded = new RecordedSnapshots(repository);
         // Nothing can be written without an index. Its repair removes no data, and the trees still say what is needed.
         var indexes = new LinkedHashMap<String, IndexRepair>();
-        // Putting snapshots back only adds files.
-        if (!repository.isAppendOnly() || recorded.vanished().isEmpty()) {
+        boolean isRecordRepaired = new CheckRepository(cluster, repository).repairRecord();
+        // Repairing the record and putting snapshots back only add files.
+        if (!repository.isAppendOnly()
+                || (!isRecordRepaired && recorded.vanished().isEmpty())) {
             parts(repository).forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
         }
         var fromRecord = new HealFromRecord(repository, cluster.notices()::warn);

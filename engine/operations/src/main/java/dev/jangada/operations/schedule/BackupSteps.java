@@ -272,7 +272,7 @@ final class BackupSteps implements PartSteps {
                 ? new Backups(repository.get()).find(Backups.LATEST, Optional.of(name), warnings::add)
                 : newBackup;
         VerifyBackup.Result result;
-        try (VerifyBackup verify = VerifyBackup.plan(cluster, _ -> backup)) {
+        try (VerifyBackup verify = VerifyBackup.plan(cluster, repository.get(), backup)) {
             result = verify.run(VerifyBackup.Request.SCHEDULED, VerifyBackup.Listener.NONE);
         } catch (Problem problem) {
             // A damaged index ends a verification before it has a result to record.

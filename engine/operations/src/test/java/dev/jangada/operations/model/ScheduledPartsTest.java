@@ -208,6 +208,49 @@ class ScheduledPartsTest {
         assertCopyFails(run);
     }
 
+    private static void damageRecord(FakeDisk disk) {
+        disk.files().keySet().stream()
+                .filter(name -> name.contains("record/index/"))
+                .forEach(name -> disk.flipBit(name, 20));
+    }
+
+    private void assertIntactOnANewMachine(FakeDisk disk) {
+        assertThat(Commands.check(machine.observer(disk.copy()))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedRecordIsReportedAndThenRepairedByTheRuns(boolean isOfAppendOnlyCopy) {
+        life.choices.keepLast = 30;
+        FakeDisk copy = addCopy("verify: always");
+        copy.isAppendOnly = true;
+        night();
+        FakeDisk disk = isOfAppendOnlyCopy ? copy : machine.disk;
+        damageRecord(disk);
+
+        assertThat(night().exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+        assertThat(machine.monitor.problems().toString()).contains("record/index/");
+
+        assertAllIsWell(night());
+        assertIntactOnANewMachine(disk);
+    }
+
+    @Test
+    void aRepairEndsTheAlarmAboutTheRecordOfAnAppendOnlyCopy() {
+        FakeDisk copy = addCopy("verify: never");
+        copy.isAppendOnly = true;
+        night();
+        damageRecord(copy);
+        checkCopy();
+
+        assertThat(machine.run(cluster -> Commands.repair(
+                        cluster.withRepository(cluster.settings().copies().getFirst()))))
+                .contains(true);
+
+        assertIntactOnANewMachine(copy);
+        assertAllIsWell(night());
+    }
+
     @Test
     void aCopyIsNotReadIfThatIsSwitchedOff() {
         FakeDisk copy = addCopy("verify: never");

@@ -1,0 +1,45 @@
+package dev.jangada.repository.check;
+
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.read.Snapshots;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a check reads from the storage.
+ *
+ * @param packs the packs that are read completely
+ * @param isThorough whether all trees are read even if nothing else suggests that data is lost
+ * @param share if there are many snapshot, index or record files, only these are read, and the cache and the record supply the others; empty
+ *     to read all
+ */
+public record CheckScope(PackSelection packs, boolean isThorough, Optional<PackSelection> share) {
+
+    /** All files and trees, and some packs. */
+    public static CheckScope structureAnd(PackSelection packs) {
+        return new CheckScope(packs, true, Optional.empty());
+    }
+
+    /** Returns a copy that also reads other packs. */
+    public CheckScope and(PackSelection more) {
+        return new CheckScope(pack -> packs.includes(pack) || more.includes(pack), isThorough, share);
+    }
+
+    /** Returns a copy that reads all files except packs. */
+    public CheckScope withAllFiles() {
+        return new CheckScope(packs, isThorough, Optional.empty());
+    }
+
+    /** Whether only a share of so many files of a kind is read. */
+    boolean readsShareOf(int files) {
+        return share.isPresent() && files > Snapshots.FEW_FILES;
+    }
+
+    /** Those of all files of a kind that are read. */
+    List<Id> choose(Collection<Id> files) {
+        return readsShareOf(files.size())
+                ? files.stream().filter(share.orElseThrow()::includes).toList()
+                : List.copyOf(files);
+    }
+}
