@@ -56,12 +56,14 @@ final class FakeBucket {
         }
     }
 
+    private static final int PAGE_FILES = 1000;
+
     private static final ThreadLocal<Optional<Instant>> UPLOAD_LOCK = ThreadLocal.withInitial(Optional::empty);
 
     /** Whether the server refuses to set locks, as for credentials without that permission. */
     volatile boolean refusesLocks;
 
-    /** The requests so far, by their names. A listing counts once, however long it is. */
+    /** The requests so far, by their names. A listing takes one for each 1,000 files. */
     final Map<String, Long> requests = new ConcurrentHashMap<>();
 
     private final FakeDisk disk;
@@ -132,13 +134,7 @@ final class FakeBucket {
         return (Backend) Proxy.newProxyInstance(
                 Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
                     Supplier<@Nullable Object> call = () -> invoke(inner, method, arguments);
-                    if (arguments != null && (arguments[0] instanceof Handle || arguments[0] instanceof FileKind)) {
-                        requests.merge(
-                                method.getName() + " "
-                                        + (arguments[0] instanceof Handle handle ? handle.kind() : arguments[0]),
-                                1L,
-                                Long::sum);
-                    }
+                    count(inner, method.getName(), arguments == null ? "" : arguments[0]);
                     return switch (method.getName()) {
                         case "versions" -> Optional.of(new FakeVersions(inner));
                         case "lockingUploads" -> around(inner, Optional.of((UploadLock) arguments[0]));
@@ -148,6 +144,17 @@ final class FakeBucket {
                         default -> call.get();
                     };
                 });
+    }
+
+    private void count(FakeBackend backend, String call, Object subject) {
+        if (subject instanceof Handle handle) {
+            requests.merge(call + " " + handle.kind(), 1L, Long::sum);
+        } else if (subject instanceof FileKind kind) {
+            long files = disk.list(backend.directory(), kind).size();
+            requests.merge(call + " " + kind, Math.max(1, Math.ceilDiv(files, PAGE_FILES)), Long::sum);
+        } else if (call.equals("now") || call.equals("checkDeletePermission")) {
+            requests.merge(call, 1L, Long::sum);
+        }
     }
 
     private static @Nullable Object invoke(Backend inner, Method method, Object[] arguments) {
