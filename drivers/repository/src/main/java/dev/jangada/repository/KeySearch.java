@@ -11,6 +11,7 @@ import dev.jangada.repository.crypto.KeyFile;
 import dev.jangada.repository.crypto.MalformedKeyException;
 import dev.jangada.repository.crypto.ScryptCost;
 import dev.jangada.repository.damage.DamageMessage;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.messages.RepositoryMessage;
@@ -131,6 +132,10 @@ final class KeySearch {
             return Optional.of(new Candidate(id, parse(id, bytes, whole), whole));
         } catch (MissingFileException removedMeanwhile) {
             return Optional.empty();
+        } catch (Problem problem) {
+            throw problem.is(RepositoryMessage.FILE_UNREADABLE)
+                    ? damaged(id, problem, DamageReason.of(problem))
+                    : problem;
         }
     }
 

@@ -11,6 +11,7 @@ import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.crypto.KeyFile;
 import dev.jangada.repository.crypto.MalformedKeyException;
 import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.OffsetDateTime;
@@ -216,7 +217,7 @@ public final class Keys {
         } catch (MissingFileException removedMeanwhile) {
             return Optional.empty();
         } catch (Problem e) {
-            if (BackendErrors.isPermissionDenied(e)) {
+            if (BackendErrors.isPermissionDenied(e) || DamageReason.isReadFailure(e)) {
                 return Optional.empty();
             }
             throw e;

@@ -6,6 +6,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.Payload;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
@@ -45,6 +46,11 @@ sealed interface NestedStorage permits SharedKeyStorage, OwnKeyStorage {
         } catch (MissingFileException e) {
             return Config.MISSING;
         } catch (MalformedException e) {
+            return Config.UNREADABLE;
+        } catch (Problem problem) {
+            if (!DamageReason.isReadFailure(problem)) {
+                throw problem;
+            }
             return Config.UNREADABLE;
         }
     }

@@ -17,6 +17,7 @@ import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.documents.StatusFile;
@@ -538,11 +539,19 @@ public final class Repository implements AutoCloseable {
         return StatusFile.keyOf(unlocked.key());
     }
 
-    /** Returns the content of a file in {@code status/}; empty if it is missing or not authentic. */
+    /** Returns the content of a file in {@code status/}; empty if it is missing, unreadable or not authentic. */
     public Optional<String> loadStatus(String name) {
-        return StatusFile.load(direct::load, name)
-                .filter(file -> file.isSignedWith(statusKey()))
-                .map(StatusFile::content);
+        try {
+            return StatusFile.load(direct::load, name)
+                    .filter(file -> file.isSignedWith(statusKey()))
+                    .map(StatusFile::content);
+        } catch (Problem problem) {
+            if (!DamageReason.isReadFailure(problem)) {
+                throw problem;
+            }
+            // Its writer replaces it, and a check reports it until then.
+            return Optional.empty();
+        }
     }
 
     /** Creates or replaces a file in {@code status/}, which can be read without a passphrase. */
@@ -696,7 +705,7 @@ public final class Repository implements AutoCloseable {
     /**
      * Requires that {@link #repairIndex} has nothing to add, so that data which cannot be found is really lost.
      *
-     * @throws Problem if an index file is damaged, or a pack is not in the index
+     * @throws Problem if a pack is not in the index
      */
     public void requireCompleteIndex() {
         Set<Id> packs = ConcurrentHashMap.newKeySet();

@@ -53,7 +53,7 @@ record RepositoryPair(Repository source, Repository target) {
                     target.writers().filesUnder(writing),
                     target.record(),
                     writing,
-                    () -> target.writers().index(true),
+                    () -> target.writers().index(writing, true),
                     target.writeSettings(),
                     onRead);
             try {
@@ -72,7 +72,7 @@ record RepositoryPair(Repository source, Repository target) {
         try (RepositoryLock lock = target.locks().lockShared()) {
             EncryptedFiles from = source.files();
             EncryptedFiles to = target.files();
-            MasterIndex fresh = target.writers().index(true);
+            MasterIndex fresh = target.writers().index(lock, true);
             var writer = new BlobWriter(lock.fence(to), fresh, target.writeSettings());
             var healer = new BlobHealer(
                     writer,

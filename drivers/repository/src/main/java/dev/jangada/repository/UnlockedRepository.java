@@ -88,6 +88,16 @@ record UnlockedRepository(EncryptionKey key, Optional<OpenedKey> keyFile, Reposi
             encrypted = backend.load(Handle.CONFIG);
         } catch (MissingFileException e) {
             throw new Problem(e, ExitCode.FAILED, RepositoryMessage.NOT_A_REPOSITORY, backend.location());
+        } catch (Problem e) {
+            if (!e.is(RepositoryMessage.CANNOT_READ)) {
+                throw e;
+            }
+            throw new Problem(
+                    e,
+                    ExitCode.FAILED,
+                    RepositoryMessage.CONFIG_UNREADABLE,
+                    backend.location(),
+                    e.localized().arguments().getLast());
         }
         // Everything behind the key is compressed, and deriving it keeps only one processor busy.
         Zstandard.prepare();

@@ -9,6 +9,7 @@ import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.repository.write.IndexFiles;
 import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.time.Duration;
@@ -49,7 +50,7 @@ final class Writers {
     SnapshotWriter start(Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
         try {
             // Read under the lock, so that nothing of it is pruned until the snapshot is there.
-            return writer(index(listsPacks), parentTree, settings, lock, lock::close);
+            return writer(index(lock, listsPacks), parentTree, settings, lock, lock::close);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -68,7 +69,7 @@ final class Writers {
             damagedPacks.get().forEach(known::distrust);
             return known;
         }
-        MasterIndex fresh = index(true);
+        MasterIndex fresh = index(held, true);
         listedUnder = held;
         listedAt = System.nanoTime();
         return fresh;
@@ -92,15 +93,21 @@ final class Writers {
         return record.recording(lock.fence(files), lock);
     }
 
-    /** @param listsPacks whether missing packs are looked for */
-    MasterIndex index(boolean listsPacks) {
+    /** @param listsPacks whether missing and archived packs are looked for */
+    MasterIndex index(RepositoryLock lock, boolean listsPacks) {
         MasterIndex fresh = index.reload();
+
         damagedPacks.get().forEach(fresh::distrust);
-        if (listsPacks) {
+        var unsaved = new HashSet<>(fresh.unsaved());
+        if (listsPacks || !unsaved.isEmpty()) {
             // Taken before the listing, because other writers of this process add to the index.
             var missing = new HashSet<>(fresh.packs());
-            missing.removeAll(files.sizes(FileKind.PACK, missing).keySet());
+            missing.removeAll(files.sizes(FileKind.PACK, missing, (pack, _) -> fresh.markArchived(pack))
+                    .keySet());
             missing.forEach(fresh::distrust);
+            unsaved.removeAll(missing);
+            // Otherwise a new snapshot would rely on the damaged index file too.
+            fresh.saved(IndexFiles.save(lock.fence(files), fresh, unsaved), unsaved);
         }
         return fresh;
     }

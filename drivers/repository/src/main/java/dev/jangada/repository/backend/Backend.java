@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Storage for the files of a repository: a directory, a bucket or a server. Every implementation and every wrapper passes the
@@ -167,5 +168,23 @@ public interface Backend extends AutoCloseable {
          * @param size its size in bytes
          */
         void file(String name, long size);
+
+        /** Called in addition, and possibly more than once, for a pack that cannot be read, because a lifecycle rule has moved it to an archive class. */
+        default void archived(String name, String storageClass) {}
+
+        /** Returns a listing with a receiver for each method. */
+        static Listing of(Listing files, BiConsumer<String, String> archived) {
+            return new Listing() {
+                @Override
+                public void file(String name, long size) {
+                    files.file(name, size);
+                }
+
+                @Override
+                public void archived(String name, String storageClass) {
+                    archived.accept(name, storageClass);
+                }
+            };
+        }
     }
 }

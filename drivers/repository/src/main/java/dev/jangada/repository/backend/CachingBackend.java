@@ -138,10 +138,14 @@ public final class CachingBackend implements Backend {
     @Override
     public void list(FileKind kind, Listing listing) {
         var names = new HashSet<String>();
-        inner.list(kind, (name, size) -> {
-            names.add(name);
-            listing.file(name, size);
-        });
+        inner.list(
+                kind,
+                Listing.of(
+                        (name, size) -> {
+                            names.add(name);
+                            listing.file(name, size);
+                        },
+                        listing::archived));
         if (kind == FileKind.INDEX || kind == FileKind.SNAPSHOT || kind == FileKind.PACK) {
             deleteOthers(directory.resolve(kind.directory()), names);
         }

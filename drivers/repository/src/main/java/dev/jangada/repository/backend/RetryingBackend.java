@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Retries temporary failures of a backend; after the last attempt it throws a {@link Problem}. It also asks again where a wrong answer
@@ -24,20 +26,23 @@ public final class RetryingBackend implements Backend {
 
     private final Backend inner;
     private final RetryPolicy policy;
+    private final UnreadableFiles unreadable;
 
     /** How many callers want {@link #listingTwice}; shared with the nested storages. */
     private final AtomicInteger openScopes;
 
     private final SnapshotListing snapshots =
-            new SnapshotListing(this::listed, () -> times(FileKind.SNAPSHOT), this::now);
+            new SnapshotListing(kind -> listed(kind, (_, _) -> {}), () -> times(FileKind.SNAPSHOT), this::now);
 
     /** Wraps a backend, which is closed with this one. */
     public RetryingBackend(Backend inner, RetryPolicy policy) {
-        this(inner, policy, new AtomicInteger());
+        this(inner, policy, new AtomicInteger(), null);
     }
 
-    private RetryingBackend(Backend inner, RetryPolicy policy, AtomicInteger openScopes) {
+    private RetryingBackend(
+            Backend inner, RetryPolicy policy, AtomicInteger openScopes, @Nullable UnreadableFiles outer) {
         this.openScopes = openScopes;
+        this.unreadable = new UnreadableFiles(inner, policy, outer);
         this.inner = inner;
         this.policy = policy;
     }
@@ -77,12 +82,16 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public byte[] load(Handle handle) {
-        return confirmingAbsence(handle, () -> inner.load(handle));
+        return reading(handle, () -> inner.load(handle));
     }
 
     @Override
     public byte[] load(Handle handle, long offset, int length) {
-        return confirmingAbsence(handle, () -> inner.load(handle, offset, length));
+        return reading(handle, () -> inner.load(handle, offset, length));
+    }
+
+    private byte[] reading(Handle handle, Supplier<byte[]> read) {
+        return unreadable.read(handle, read, () -> confirmingAbsence(handle, read));
     }
 
     @Override
@@ -141,17 +150,23 @@ public final class RetryingBackend implements Backend {
      */
     @Override
     public void list(FileKind kind, Listing listing) {
-        snapshots.list(kind, listings() > 1).forEach(listing::file);
+        if (kind == FileKind.PACK) {
+            listed(kind, listing::archived).forEach(listing::file);
+        } else {
+            snapshots.list(kind, listings() > 1).forEach(listing::file);
+        }
     }
 
-    private Map<String, Long> listed(FileKind kind) {
+    private Map<String, Long> listed(FileKind kind, BiConsumer<String, String> archived) {
         var files = new LinkedHashMap<String, Long>();
+
         for (int left = listings(); left > 0; left--) {
             trying(() -> {
-                inner.list(kind, files::put);
+                inner.list(kind, Listing.of(files::put, archived));
                 return true;
             });
         }
+
         return files;
     }
 
@@ -210,7 +225,7 @@ public final class RetryingBackend implements Backend {
 
     @Override
     public Backend nested(String directory) {
-        return new RetryingBackend(inner.nested(directory), policy, openScopes);
+        return new RetryingBackend(inner.nested(directory), policy, openScopes, unreadable);
     }
 
     @Override

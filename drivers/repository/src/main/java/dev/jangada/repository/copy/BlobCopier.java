@@ -1,7 +1,6 @@
 package dev.jangada.repository.copy;
 
 import dev.jangada.concurrent.Workers;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
@@ -179,14 +178,6 @@ final class BlobCopier {
 
     /** Loads the blob again, from other packs if necessary. */
     private void copyFromElsewhere(PackedBlob packed) {
-        byte[] plain;
-        try {
-            plain = reader.load(packed.blob());
-        } catch (Problem e) {
-            // A read error of the disk concerns only the snapshots with this blob.
-            var _ = DamageReason.ofOrThrow(e);
-            throw e.with(ExitCode.CORRUPT);
-        }
-        writer.saveReserved(packed.blob(), plain);
+        writer.saveReserved(packed.blob(), reader.load(packed.blob()));
     }
 }

@@ -54,6 +54,7 @@ public final class SnapshotCopier {
 
     /** Present if the target has corrupt or missing packs, so that its snapshots may be incomplete. */
     private final Optional<BlobReader> damagedTarget;
+
     /** The target's snapshots by their original IDs. */
     private final Map<Id, List<Existing>> there = new HashMap<>();
     /** The root trees of the target's snapshots. */
@@ -210,8 +211,12 @@ public final class SnapshotCopier {
         try {
             Optional<Id> before = findCopy(chosen);
             Id root = chosen.snapshot().tree();
-            // Another program may have removed and pruned a snapshot since it was listed.
-            boolean isComplete = roots.contains(root) && index.contains(Blob.tree(root)) && isIntactInTarget(root);
+            // Another program may have removed and pruned a snapshot since it was listed. What the target has archived
+            // stays there, but a new snapshot must not rely on it.
+            boolean isComplete = roots.contains(root)
+                    && index.contains(Blob.tree(root))
+                    && (before.isPresent() || !index.hasArchived())
+                    && isIntactInTarget(root);
             if (before.isPresent() && isComplete) {
                 return new CopiedSnapshot(chosen.id(), before.get(), true, 0, 0);
             }
@@ -246,7 +251,7 @@ public final class SnapshotCopier {
             return damagedTarget.map(reader -> reader.isIndexed(root)).orElse(true);
         } catch (Problem e) {
             var _ = DamageReason.ofOrThrow(e);
-            return false;
+            return DamageReason.isArchived(e);
         }
     }
 

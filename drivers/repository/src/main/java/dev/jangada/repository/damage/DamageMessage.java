@@ -12,6 +12,7 @@ public enum DamageMessage implements Message {
     MISSING,
     LISTED_ONLY,
     NOT_GIVEN,
+    ARCHIVED,
     TRUNCATED,
     TOO_SHORT,
     WRONG_LENGTH,

@@ -91,9 +91,6 @@ public record DamageLog(RecentFiles files) {
                 replaced.addAll(stored.replaces());
             } catch (MalformedException e) {
                 unreadable.add(name);
-            } catch (Problem e) {
-                var _ = DamageReason.ofOrThrow(e);
-                unreadable.add(name);
             }
         }
         found.keySet().removeAll(replaced);

@@ -1,7 +1,6 @@
 package dev.jangada.repository.documents;
 
 import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.MissingFileException;
@@ -9,7 +8,6 @@ import dev.jangada.repository.backend.TruncatedFileException;
 import dev.jangada.repository.damage.DamageMessage;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.messages.RepositoryMessage;
-import java.io.IOException;
 
 /** Converts exceptions into the reason why a file or blob cannot be read. */
 public final class DamageReason {
@@ -17,15 +15,42 @@ public final class DamageReason {
     private DamageReason() {}
 
     /**
-     * Returns the reason if a problem is about corrupt data or a disk error.
+     * Returns the reason if a problem is about data that is corrupt, missing or {@link #isReadFailure unreadable}.
      *
      * @throws Problem the given problem itself if it is about something else, such as an unreachable server
      */
     public static LocalizedMessage ofOrThrow(Problem problem) {
-        if (problem.exitCode() != ExitCode.CORRUPT && !problem.is(RepositoryMessage.CANNOT_READ)) {
+        if (problem.exitCode() != ExitCode.CORRUPT) {
             throw problem;
         }
         return of(problem);
+    }
+
+    /** Whether the storage does not deliver a file. Unlike corrupt data, it may be readable again later. */
+    public static boolean isReadFailure(Throwable failure) {
+        return isArchived(failure) || hasCause(failure, RepositoryMessage.FILE_UNREADABLE);
+    }
+
+    /** Whether a file is in an archive class. That is no evidence of damage. */
+    public static boolean isArchived(Throwable failure) {
+        return hasCause(failure, RepositoryMessage.FILE_ARCHIVED);
+    }
+
+    private static boolean hasCause(Throwable failure, RepositoryMessage message) {
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            if (each instanceof Problem problem && problem.is(message)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Turns a {@link #isReadFailure read failure} into the exception for a corrupt file, and throws any other problem. */
+    public static MalformedException asMalformed(Problem problem) {
+        if (!isReadFailure(problem)) {
+            throw problem;
+        }
+        return new MalformedException(problem, of(problem));
     }
 
     /** Returns the reason that an exception contains. */
@@ -41,11 +66,18 @@ public final class DamageReason {
 
     /** Returns a problem's cause without the name of the blob, which the problem's own message contains. */
     private static LocalizedMessage of(Problem problem) {
+        if (problem.is(RepositoryMessage.FILE_UNREADABLE)) {
+            return LocalizedMessage.of(
+                    DamageMessage.NOT_GIVEN, problem.localized().arguments().getLast());
+        }
+        if (problem.is(RepositoryMessage.FILE_ARCHIVED)) {
+            return LocalizedMessage.of(DamageMessage.ARCHIVED);
+        }
         return switch (problem.getCause()) {
             case MalformedException malformed -> of(malformed);
             case MissingFileException missing -> of(missing);
             case TruncatedFileException truncated -> of(truncated);
-            case IOException disk -> LocalizedMessage.of(DamageMessage.NOT_GIVEN, FileFailure.reason(disk));
+
             case null, default -> LocalizedMessage.of(DamageMessage.AS_TOLD, problem);
         };
     }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -62,16 +63,16 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
     /**
      * Loads and decrypts a document.
      *
-     * @throws MalformedException if the file is corrupt
+     * @throws MalformedException if the file is corrupt, or the storage cannot read it
      */
     public byte[] read(FileKind kind, Id id) throws MalformedException {
         Handle handle = Handle.of(kind, id.toString());
-        byte[] bytes = backend.load(handle);
+        byte[] bytes = load(handle);
         if (!Id.of(bytes).equals(id)) {
             // The cached copy may be corrupt, or the data corrupted in transit: the file is only reported if it is
             // corrupt twice.
             backend.invalidateCache(handle);
-            bytes = backend.load(handle);
+            bytes = load(handle);
             if (!Id.of(bytes).equals(id)) {
                 throw new MalformedException(DamageMessage.OTHER_CONTENT);
             }
@@ -79,8 +80,19 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
         return EncryptedDocument.decrypt(bytes, key);
     }
 
+    private byte[] load(Handle handle) throws MalformedException {
+        try {
+            return backend.load(handle);
+        } catch (Problem problem) {
+            throw DamageReason.asMalformed(problem);
+        }
+    }
+
     /** Returns the problem for a corrupt file. */
     public Problem damaged(FileKind kind, Id id, MalformedException why) {
+        if (why.getCause() instanceof Problem archived && DamageReason.isArchived(archived)) {
+            return archived;
+        }
         return new Problem(
                 why,
                 ExitCode.CORRUPT,
@@ -96,8 +108,21 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
      * @param expected files that are asked for by name if the listing omits them
      */
     public Map<Id, Long> sizes(FileKind kind, Collection<Id> expected) {
+        return sizes(kind, expected, (_, _) -> {});
+    }
+
+    /**
+     * As the other method.
+     *
+     * @param archived receives each pack that is in an archive class, with the name of the class
+     */
+    public Map<Id, Long> sizes(FileKind kind, Collection<Id> expected, BiConsumer<Id, String> archived) {
         var sizes = new HashMap<Id, Long>();
-        backend.list(kind, (name, size) -> sizes.put(Id.parse(name), size));
+        backend.list(
+                kind,
+                Backend.Listing.of(
+                        (name, size) -> sizes.put(Id.parse(name), size),
+                        (name, storageClass) -> archived.accept(Id.parse(name), storageClass)));
         sizes.putAll(existing(
                 kind, expected.stream().filter(id -> !sizes.containsKey(id)).toList()));
         return sizes;

@@ -66,7 +66,7 @@ public record RecentFiles(Backend backend, EncryptionKey key) {
     /**
      * Loads and decrypts a file; empty if it does not exist.
      *
-     * @throws MalformedException if the file is corrupt
+     * @throws MalformedException if the file is corrupt, or the storage cannot read it
      */
     public Optional<byte[]> read(String name) throws MalformedException {
         try {
@@ -77,7 +77,12 @@ public record RecentFiles(Backend backend, EncryptionKey key) {
     }
 
     private Optional<byte[]> readOnce(String name) throws MalformedException {
-        Optional<byte[]> encrypted = load(name);
+        Optional<byte[]> encrypted;
+        try {
+            encrypted = load(name);
+        } catch (Problem problem) {
+            throw DamageReason.asMalformed(problem);
+        }
         return encrypted.isEmpty() ? encrypted : Optional.of(EncryptedDocument.decrypt(encrypted.get(), key));
     }
 

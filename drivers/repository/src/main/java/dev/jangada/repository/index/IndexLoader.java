@@ -1,14 +1,21 @@
 package dev.jangada.repository.index;
 
 import dev.jangada.concurrent.Workers;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.IndexDocument;
 import dev.jangada.repository.format.MalformedException;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
@@ -17,10 +24,10 @@ public final class IndexLoader {
 
     private IndexLoader() {}
 
-    /** Loads all index files; fails if one is corrupt. */
+    /** Loads all index files. The headers of the packs stand in for a damaged one. */
     public static MasterIndex load(EncryptedFiles files) {
         var index = new MasterIndex();
-        readInto(index, files, list(files));
+        readInto(index, files, list(files), (_, _) -> {});
         return index;
     }
 
@@ -36,11 +43,22 @@ public final class IndexLoader {
     }
 
     /**
-     * Loads all index files that are intact.
+     * As {@link #load(EncryptedFiles)}.
      *
-     * @param damaged called for each corrupt index file; may continue
+     * @param damaged called for each damaged index file
      */
     public static MasterIndex load(EncryptedFiles files, BiConsumer<Id, MalformedException> damaged) {
+        var index = new MasterIndex();
+        readInto(index, files, list(files), damaged);
+        return index;
+    }
+
+    /**
+     * Loads only the index files that are intact.
+     *
+     * @param damaged called for each of the others
+     */
+    public static MasterIndex loadIntact(EncryptedFiles files, BiConsumer<Id, MalformedException> damaged) {
         var index = new MasterIndex();
         readInto(index, files, list(files), Names.NONE, damaged);
         return index;
@@ -66,8 +84,41 @@ public final class IndexLoader {
         }
     }
 
-    static void readInto(MasterIndex index, EncryptedFiles files, Collection<Id> ids) {
-        readInto(index, files, ids, Names.NONE, refusing(files));
+    static void readInto(
+            MasterIndex index, EncryptedFiles files, Collection<Id> ids, BiConsumer<Id, MalformedException> damaged) {
+        var failures = new ConcurrentLinkedQueue<Problem>();
+        readInto(index, files, ids, Names.NONE, (id, why) -> {
+            failures.add(files.damaged(FileKind.INDEX, id, why));
+            damaged.accept(id, why);
+        });
+        if (!failures.isEmpty()) {
+            readHeaders(index, files, failures.element());
+        }
+    }
+
+    /** Adds the packs that the index lacks. A damaged index file thus makes a command slower, but neither stops backups nor hides any. */
+    private static void readHeaders(MasterIndex index, EncryptedFiles files, Problem damage) {
+        var archived = new HashSet<Id>();
+        Map<Id, Long> sizes = files.sizes(FileKind.PACK, List.of(), (pack, _) -> archived.add(pack));
+        sizes.keySet().removeIf(index::containsPack);
+        var headers = new PackHeaderReader(files.backend()::load, files.key());
+        Workers.forEach(sizes.entrySet(), files.backend().connections(), pack -> {
+            try {
+                if (!archived.contains(pack.getKey())) {
+                    index.addUnsaved(pack.getKey(), headers.read(pack.getKey(), pack.getValue()));
+                }
+            } catch (MalformedException reportedByARepair) {
+                index.setUnreadFile(damage);
+            }
+        });
+        archived.stream()
+                .filter(sizes::containsKey)
+                .findFirst()
+                .ifPresent(pack -> index.setUnreadFile(new Problem(
+                        ExitCode.CORRUPT,
+                        RepositoryMessage.FILE_ARCHIVED,
+                        Handle.of(FileKind.PACK, pack.toString()),
+                        files.backend().location())));
     }
 
     private static BiConsumer<Id, MalformedException> refusing(EncryptedFiles files) {

@@ -1,5 +1,6 @@
 package dev.jangada.repository.index;
 
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
@@ -7,17 +8,20 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.PackedBlob;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The index of a whole repository in memory: which blob is in which pack. Contains only what is in saved index files. A
+ * The index of a whole repository in memory: which blob is in which pack. Contains only what is stored. A
  * blob can be in several packs. Thread-safe. Takes 60 to 64 bytes a blob, and briefly four to eight more while it
  * grows.
  */
@@ -52,6 +56,9 @@ public final class MasterIndex {
     private int[] lastInPack = new int[64];
     private final Set<Id> savedFiles = new HashSet<>();
     private final Set<Id> distrusted = new HashSet<>();
+    private final Set<Id> archived = new HashSet<>();
+    private final Set<Id> unsaved = new HashSet<>();
+    private @Nullable Problem unreadFile;
 
     /** Creates an empty index. */
     public MasterIndex() {
@@ -72,7 +79,34 @@ public final class MasterIndex {
     /** Adds the packs of an index file that this process has saved. */
     public synchronized void addSaved(Id file, Map<Id, List<PackedBlob>> contents) {
         savedFiles.add(file);
+
         contents.forEach(this::add);
+    }
+
+    /** Adds a pack from its header, because the index file that lists it may be the one that is damaged. */
+    synchronized void addUnsaved(Id pack, List<PackedBlob> blobs) {
+        unsaved.add(pack);
+        add(pack, blobs);
+    }
+
+    /** The packs that no intact index file lists. A writer saves one before it relies on them. */
+    public synchronized Set<Id> unsaved() {
+        return Set.copyOf(unsaved);
+    }
+
+    /** Notes that a writer has saved index files for {@link #unsaved} packs. */
+    public synchronized void saved(Collection<Id> files, Set<Id> listedPacks) {
+        savedFiles.addAll(files);
+        unsaved.removeAll(listedPacks);
+    }
+
+    synchronized void setUnreadFile(Problem why) {
+        unreadFile = why;
+    }
+
+    /** Why an index file could not be read, if its packs could not be read either. A blob that is not found may then still exist. */
+    public synchronized Optional<Problem> unreadFile() {
+        return Optional.ofNullable(unreadFile);
     }
 
     /** Returns the index files of {@link #addSaved}. */
@@ -209,10 +243,37 @@ public final class MasterIndex {
         return distrusted.contains(pack);
     }
 
-    /** Whether a new snapshot can rely on a blob: it is in a pack that is not known to be corrupt or missing. */
+    /** Marks a pack as being in an archive class. It is not damaged, but new snapshots must be readable, so writers store its blobs again. */
+    public synchronized void markArchived(Id pack) {
+        archived.add(pack);
+    }
+
+    public synchronized boolean isArchived(Id pack) {
+        return archived.contains(pack);
+    }
+
+    /** Whether any pack is {@link #markArchived archived}. */
+    public synchronized boolean hasArchived() {
+        return !archived.isEmpty();
+    }
+
+    /** Whether a new snapshot can rely on a blob: it is in a pack that is not known to be corrupt, missing or archived. */
     public synchronized boolean isReusable(Blob blob) {
+        return isInPack(blob, false);
+    }
+
+    /** Whether an existing snapshot still has a blob: it is in a pack that is not known to be corrupt or missing. */
+    public synchronized boolean isIntact(Blob blob) {
+        return isInPack(blob, true);
+    }
+
+    private boolean isInPack(Blob blob, boolean mayBeArchived) {
         for (int at = first(blob); at != NONE; at = following(at, blob)) {
-            if (distrusted.isEmpty() || !distrusted.contains(packs.get(field(at, PACK)))) {
+            if (distrusted.isEmpty() && archived.isEmpty()) {
+                return true;
+            }
+            Id pack = packs.get(field(at, PACK));
+            if (archived.contains(pack) ? mayBeArchived : !distrusted.contains(pack)) {
                 return true;
             }
         }

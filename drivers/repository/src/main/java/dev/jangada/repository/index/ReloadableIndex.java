@@ -27,15 +27,11 @@ public final class ReloadableIndex {
         this.read = read;
     }
 
-    /**
-     * Loads all index files.
-     *
-     * @throws dev.jangada.problem.Problem if one is corrupt
-     */
+    /** Loads all index files. The headers of the packs stand in for a damaged one. */
     public static ReloadableIndex load(EncryptedFiles files) {
         List<Id> ids = files.list(FileKind.INDEX);
         var known = new MasterIndex();
-        IndexLoader.readInto(known, files, ids);
+        IndexLoader.readInto(known, files, ids, (_, _) -> {});
         return new ReloadableIndex(files, known, new HashSet<>(ids));
     }
 
@@ -93,7 +89,7 @@ public final class ReloadableIndex {
 
     private void readNew(Collection<Id> listed) {
         List<Id> fresh = listed.stream().filter(id -> !read.contains(id)).toList();
-        IndexLoader.readInto(index, files, fresh);
+        IndexLoader.readInto(index, files, fresh, (_, _) -> {});
         read.addAll(fresh);
     }
 }

@@ -122,13 +122,15 @@ public final class BlobReader {
 
     private <T> T load(Blob blob, List<BlobLocation> places, Decoder<T> decoder) {
         if (places.isEmpty()) {
-            throw new Problem(
-                    ExitCode.CORRUPT,
-                    RepositoryMessage.BLOB_NOT_INDEXED,
-                    backend.location(),
-                    blob.id().brief());
+            throw index.unreadFile()
+                    .orElseGet(() -> new Problem(
+                            ExitCode.CORRUPT,
+                            RepositoryMessage.BLOB_NOT_INDEXED,
+                            backend.location(),
+                            blob.id().brief()));
         }
         Exception last = null;
+        Problem unreadable = null;
         for (BlobLocation place : intactFirst(places)) {
             try {
                 return load(place, decoder);
@@ -137,11 +139,12 @@ public final class BlobReader {
             } catch (Problem e) {
                 // A bad sector must not hide another copy.
                 var _ = DamageReason.ofOrThrow(e);
-                last = e;
+                unreadable = unreadable != null && DamageReason.isArchived(unreadable) ? unreadable : e;
             }
             index.distrust(place.pack());
         }
-        if (last instanceof Problem unreadable) {
+        // A copy that could not be read may be intact.
+        if (unreadable != null) {
             throw unreadable;
         }
         throw new Problem(
@@ -270,9 +273,9 @@ public final class BlobReader {
             if (blob.type() == BlobType.TREE) {
                 left.push(blob.id());
             }
-            return index.isReusable(blob);
+            return index.isIntact(blob);
         };
-        boolean isComplete = index.isReusable(Blob.tree(root));
+        boolean isComplete = index.isIntact(Blob.tree(root));
         while (isComplete && !left.isEmpty()) {
             Id tree = left.pop();
             try {

@@ -2,9 +2,11 @@ package dev.jangada.repository.repair;
 
 import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.documents.BulkDeletion;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
@@ -12,6 +14,7 @@ import dev.jangada.repository.format.PackHeader;
 import dev.jangada.repository.format.PackedBlob;
 import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
+import dev.jangada.repository.index.PackHeaderReader;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.write.IndexFiles;
 import java.util.ArrayList;
@@ -61,7 +64,7 @@ public final class IndexRepairer {
      */
     public IndexRepair run(boolean askEveryPack) {
         List<Id> oldFiles = files.list(FileKind.INDEX);
-        MasterIndex old = IndexLoader.load(files, (id, why) -> damaged.add(id));
+        MasterIndex old = IndexLoader.loadIntact(files, (id, _) -> damaged.add(id));
         Map<Id, Long> sizes = files.sizes(FileKind.PACK, old.packs());
 
         old.packs().stream().filter(pack -> !sizes.containsKey(pack)).forEach(missing::add);
@@ -97,6 +100,13 @@ public final class IndexRepairer {
                 Optional.empty());
     }
 
+    /** What is archived is intact, and must not be dropped from the index. */
+    private static void refuseIfArchived(MalformedException why) {
+        if (why.getCause() instanceof Problem archived && DamageReason.isArchived(archived)) {
+            throw archived;
+        }
+    }
+
     private void ask(Id pack, long size, MasterIndex old) {
         try {
             List<PackedBlob> blobs = tails.read(pack, size);
@@ -105,6 +115,10 @@ public final class IndexRepairer {
                 added.add(pack);
             }
         } catch (MalformedException e) {
+            // Without its header, only a damaged index file may still say what the pack has.
+            if (!damaged.isEmpty() && !old.containsPack(pack)) {
+                refuseIfArchived(e);
+            }
             unreadable.put(pack, e.damage());
             if (old.containsPack(pack)) {
                 fresh.add(pack, old.blobs(pack));

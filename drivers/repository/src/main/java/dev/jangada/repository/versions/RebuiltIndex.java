@@ -11,7 +11,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.IndexDocument;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.PackedBlob;
-import dev.jangada.repository.repair.PackHeaderReader;
+import dev.jangada.repository.index.PackHeaderReader;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -171,8 +171,8 @@ class FindingReasonTest {
         Files.createDirectory(pack);
         finds(
                 PackSelection.all(),
-                "the disk reports an error: it is a directory",
-                "o disco relata um erro: é um diretório");
+                "the storage cannot read it, as with a bad sector: it is a directory",
+                "o armazenamento não consegue lê-lo, como ocorre com um setor defeituoso: é um diretório");
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.jangada.operations.forget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.RecorderSwitch;
+import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.State;
@@ -28,9 +30,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without the repository's index, the change log looks empty, although a repair brings all of its moments back. */
@@ -68,10 +70,24 @@ class HiddenMomentsTest {
         return stored.cluster().repository().openUncached();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"DAMAGED_INDEX", "INDEX_NEEDS_REPAIR"})
-    void nothingIsRemovedUntilTheIndexIsRepaired(RepositoryMessage reason) throws IOException {
-        try (Repository repository = withoutIndex(reason == RepositoryMessage.DAMAGED_INDEX)) {
+    @Test
+    void thePacksStandInForADamagedIndex() throws IOException {
+        List<Window> windows =
+                ChangeLog.open(stored.repository(), StoredNights.CLUSTER).windows();
+        try (Repository repository = withoutIndex(true)) {
+            assertThat(ChangeLog.open(repository, StoredNights.CLUSTER).windows())
+                    .isNotEmpty()
+                    .isEqualTo(windows);
+            assertThat(ForgetBackups.plan(stored.cluster(), repository, Request.byPolicy(POLICY))
+                            .isEmpty())
+                    .as("the moments need all backups")
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void nothingIsRemovedUntilTheIndexIsRepaired() throws IOException {
+        try (Repository repository = withoutIndex(false)) {
             for (Request request : List.of(
                     Request.byPolicy(POLICY),
                     Request.scheduled(POLICY, Scope.ONLY_VOLUMES, Set.of()),
@@ -81,7 +97,7 @@ class HiddenMomentsTest {
                         .as("%s", request)
                         .isNotNull()
                         .extracting(Problem::message)
-                        .isEqualTo(reason);
+                        .isEqualTo(RepositoryMessage.INDEX_NEEDS_REPAIR);
             }
             assertThat(repository.repairIndex(false).written()).isTrue();
         }
@@ -99,7 +115,7 @@ class HiddenMomentsTest {
         if (hasSwitch) {
             RecorderSwitch.switchOn(stored.repository(), StoredNights.CLUSTER);
         }
-        try (Repository repository = withoutIndex(true)) {
+        try (Repository repository = withoutIndex(false)) {
             ClusterStatus status = new CollectStatus(
                             stored.cluster(),
                             Duration.ofMinutes(1),

@@ -10,6 +10,7 @@ import dev.jangada.tls.ClientTls;
 import dev.jangada.tls.ProxyLogin;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.URI;
@@ -128,22 +129,29 @@ final class RestClient implements AutoCloseable {
             throw new CancellationException("interrupted");
         }
         access.authorization().ifPresent(login -> request.setHeader(HttpHeaders.AUTHORIZATION, login));
+        boolean isAnswered = false;
         boolean isRead = false;
         try {
             ClassicHttpResponse answer = http().executeOpen(null, request, null);
+            isAnswered = true;
             Response response = response(answer);
             requireNoGeneralFailure(request, path, response.status);
             T result = reader.read(response);
             isRead = response.body.readNBytes(MAX_SKIPPED_BYTES).length < MAX_SKIPPED_BYTES;
             return result;
         } catch (IOException e) {
-            throw unanswered(access, request, path, e);
+            throw maybeOfFile(
+                    unanswered(access, request, path, e), isAnswered && !(e instanceof InterruptedIOException));
         } finally {
             if (!isRead) {
                 // Closing the response would read all of it, however long.
                 request.cancel();
             }
         }
+    }
+
+    private static RuntimeException maybeOfFile(RuntimeException failure, boolean isPossible) {
+        return isPossible && failure instanceof TransientException passing ? passing.maybeOfFile() : failure;
     }
 
     private static Response response(ClassicHttpResponse answer) throws IOException {
@@ -168,7 +176,7 @@ final class RestClient implements AutoCloseable {
             throw new Problem(ExitCode.FAILED, RepositoryMessage.DISK_FULL, server.location(""));
         }
         if (status >= 500 && status != 501 || status == 408 || status == 429) {
-            throw failed(request, path, new IOException("HTTP " + status), status == 500);
+            throw maybeOfFile(failed(request, path, new IOException("HTTP " + status), status == 500), status == 500);
         }
     }
 

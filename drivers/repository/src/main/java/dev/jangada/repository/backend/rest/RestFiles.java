@@ -156,6 +156,7 @@ record RestFiles(RestClient client, String directory) {
         } catch (MissingFileException e) {
             throw exists(handle)
                     ? new TransientException(new Problem(ExitCode.FAILED, RestMessage.REST_CANNOT_OPEN, handle))
+                            .maybeOfFile()
                     : e;
         }
     }

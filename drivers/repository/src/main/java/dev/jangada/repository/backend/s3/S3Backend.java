@@ -16,6 +16,7 @@ import dev.jangada.repository.backend.Versions;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.tls.ServerTrustManager;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -258,7 +259,8 @@ public final class S3Backend implements Backend {
             byte[] bytes = in.readNBytes(Math.toIntExact(announced));
             if (bytes.length < announced) {
                 throw new TransientException(
-                        "the answer broke off", new IOException(bytes.length + " of " + announced + " bytes"));
+                                "the answer broke off", new IOException(bytes.length + " of " + announced + " bytes"))
+                        .maybeOfFile();
             }
             return bytes;
         } catch (S3Exception e) {
@@ -268,8 +270,10 @@ public final class S3Backend implements Backend {
             throw failure.of(e, operation, handle);
         } catch (SdkException e) {
             throw failure.of(e, operation, handle);
-        } catch (IOException e) {
+        } catch (InterruptedIOException e) {
             throw new TransientException(String.valueOf(e.getMessage()), e);
+        } catch (IOException brokenOff) {
+            throw new TransientException(String.valueOf(brokenOff.getMessage()), brokenOff).maybeOfFile();
         }
     }
 
@@ -331,7 +335,13 @@ public final class S3Backend implements Backend {
 
     @Override
     public void list(FileKind kind, Listing listing) {
-        objects(kind, (name, object) -> listing.file(name, object.size()));
+        var archives = new ArchiveClasses(client, location);
+        objects(kind, (name, object) -> {
+            listing.file(name, object.size());
+            if (kind == FileKind.PACK && archives.include(object)) {
+                listing.archived(name, object.storageClassAsString());
+            }
+        });
     }
 
     @Override

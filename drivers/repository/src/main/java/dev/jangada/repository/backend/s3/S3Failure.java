@@ -131,6 +131,9 @@ final class S3Failure {
         if (FULL.contains(code) || status == 507) {
             return new Problem(e, ExitCode.FAILED, RepositoryMessage.DISK_FULL, location);
         }
+        if (handle != null && isArchived(e)) {
+            return new Problem(e, ExitCode.CORRUPT, RepositoryMessage.FILE_ARCHIVED, handle, location);
+        }
         if (status == 403) {
             Matcher named = MISSING_RIGHT.matcher(String.valueOf(
                     e.awsErrorDetails() == null ? "" : e.awsErrorDetails().errorMessage()));
@@ -144,10 +147,16 @@ final class S3Failure {
                     handle == null || right.equals("s3:ListBucket") ? location.bucket() : resource(handle.kind()));
         }
         if (status == 429 || status >= 500 && status != 501 || PASSING.contains(code)) {
-            return new TransientException(status + " " + code, e);
+            var failure = new TransientException(status + " " + code, e);
+            return status == 500 ? failure.maybeOfFile() : failure;
         }
         return new Problem(
                 e, ExitCode.FAILED, RepositoryMessage.S3_REFUSED, location, operation, (status + " " + code).strip());
+    }
+
+    /** Whether an object is in an archive class. The status is 403, as for a missing permission. Source: the S3 API reference, GetObject. */
+    static boolean isArchived(S3Exception e) {
+        return code(e).equals("InvalidObjectState");
     }
 
     /** Returns the server's error code; empty if there is none. */

@@ -1,5 +1,6 @@
-package dev.jangada.repository.repair;
+package dev.jangada.repository.index;
 
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
@@ -65,6 +66,8 @@ public final class PackHeaderReader {
             return PackHeader.decrypt(Arrays.copyOfRange(tail, end - length, end), size, key);
         } catch (MissingFileException | TruncatedFileException e) {
             throw new MalformedException(e, DamageReason.of(e));
+        } catch (Problem problem) {
+            throw DamageReason.asMalformed(problem);
         }
     }
 

@@ -1,0 +1,81 @@
+package dev.jangada.repository.backend;
+
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.messages.RepositoryMessage;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a file that cannot be read, as on a bad sector, from a storage that is down. Only the first is damage, which the next backup must
+ * survive. The evidence is that the file fails before and after the storage has delivered another. Thread-safe.
+ */
+final class UnreadableFiles {
+
+    private final Backend storage;
+    private final @Nullable UnreadableFiles outer;
+    private final RetryPolicy once;
+    private final Set<String> known = ConcurrentHashMap.newKeySet();
+
+    /** @param outer those of the repository that this one is nested in */
+    UnreadableFiles(Backend storage, RetryPolicy policy, @Nullable UnreadableFiles outer) {
+        this.storage = storage;
+        this.outer = outer;
+        this.once = RetryPolicy.silent(policy.backoff().withRetries(0));
+    }
+
+    /**
+     * Reads from a file.
+     *
+     * @param patiently makes all attempts; it is skipped for a file that has failed before, since a pack has thousands of parts
+     * @throws Problem with {@link RepositoryMessage#FILE_UNREADABLE} if only this file fails
+     */
+    byte[] read(Handle handle, Supplier<byte[]> attempt, Supplier<byte[]> patiently) {
+        if (!known.contains(handle.path())) {
+            try {
+                return patiently.get();
+            } catch (Problem problem) {
+                if (!mayConcernOneFile(problem) || !deliversOtherThan(handle)) {
+                    throw problem;
+                }
+            }
+        }
+        try {
+            return once.call(storage.location(), _ -> attempt.get());
+        } catch (Problem problem) {
+            if (!mayConcernOneFile(problem) || !deliversOtherThan(handle)) {
+                known.remove(handle.path());
+                throw problem;
+            }
+            known.add(handle.path());
+            // Not the problem itself as the cause, which would make this one look temporary.
+            throw new Problem(
+                    problem.getCause() instanceof TransientException ? null : problem.getCause(),
+                    ExitCode.CORRUPT,
+                    RepositoryMessage.FILE_UNREADABLE,
+                    handle,
+                    storage.location(),
+                    problem.localized().arguments().getLast());
+        }
+    }
+
+    private static boolean mayConcernOneFile(Problem problem) {
+        return problem.is(RepositoryMessage.CANNOT_READ)
+                || (problem.getCause() instanceof TransientException failure && failure.mayBeOfFile());
+    }
+
+    private boolean deliversOtherThan(Handle handle) {
+        return (handle.kind() != FileKind.CONFIG && deliversConfig()) || (outer != null && outer.deliversConfig());
+    }
+
+    private boolean deliversConfig() {
+        try {
+            var _ = storage.load(Handle.CONFIG);
+            return true;
+        } catch (Problem | TransientException | MissingFileException alsoFails) {
+            return false;
+        }
+    }
+}
