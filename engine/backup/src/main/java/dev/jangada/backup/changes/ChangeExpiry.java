@@ -100,8 +100,14 @@ public record ChangeExpiry(
             // The next snapshot takes from the older ones what only they still have.
             kept = snapshots.size();
         }
-        return new ChangeExpiry(
-                cluster, bases, held, cuts, snapshots.subList(kept, snapshots.size()), snapshots.subList(0, kept));
+        var superseded = new ArrayList<>(snapshots.subList(kept, snapshots.size()));
+        ChangesSnapshot.aroundReadFailures(generations).forEach((after, before) -> {
+            // A repair takes the changes from it if it can be read again.
+            if (before.snapshot().time().isAfter(keepSince)) {
+                superseded.removeAll(List.of(after.id(), before.id()));
+            }
+        });
+        return new ChangeExpiry(cluster, bases, held, cuts, superseded, snapshots.subList(0, kept));
     }
 
     /** The end of the last span that has a backup, preferably in the live timeline. */

@@ -10,6 +10,7 @@ import dev.jangada.repository.write.SnapshotWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,34 @@ public final class ChangeLogHealing {
             repository.forget(replaced, List.of(all.getFirst().id())).ifPresent(warn);
         }
         return hasAdded;
+    }
+
+    /**
+     * Adds the changes that the log went on without, because the storage could not read them, as far as it can now.
+     *
+     * @return whether any were put back
+     */
+    public static boolean afterReadFailures(Repository repository, String cluster) {
+        Collection<ChangesSnapshot> held = ChangesSnapshot.aroundReadFailures(
+                        ChangesSnapshot.newestFirst(repository.snapshots().all((_, _) -> {}), cluster))
+                .values();
+        if (held.isEmpty()) {
+            return false;
+        }
+        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+            var next = new FoldWriter(repository, writer, cluster, reportedByChecks -> {});
+            for (ChangesSnapshot earlier : held) {
+                FoldedCopy.fill(
+                        next,
+                        Folded.open(List.of(earlier), repository::uncachedTree, repository.location(), _ -> {}),
+                        cluster);
+            }
+            boolean hasAdded = next.hasAdded();
+            if (hasAdded) {
+                next.finish(next.parent().index().ignored(), Instant.EPOCH, "");
+            }
+            return hasAdded;
+        }
     }
 
     private static boolean fill(Repository repository, Repository copy, String cluster, Consumer<Problem> warn) {

@@ -3,6 +3,7 @@ package dev.jangada.backup.changes;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,9 @@ record ChangesSnapshot(Id id, Snapshot snapshot) {
     /** The tag with the number that orders these snapshots without a clock. */
     static final String GENERATION = "jangada-generation=";
 
+    /** The tag of a snapshot that goes on without changes which the storage could not read. The snapshot before it still has them. */
+    static final String AFTER_READ_FAILURE = "jangada-after-read-failure";
+
     /** Returns the snapshots of a cluster's change log among some snapshots, newest first. */
     static List<ChangesSnapshot> newestFirst(Map<Id, Snapshot> snapshots, String cluster) {
         return snapshots.entrySet().stream()
@@ -31,6 +35,19 @@ record ChangesSnapshot(Id id, Snapshot snapshot) {
                         .thenComparing(ChangesSnapshot::id)
                         .reversed())
                 .toList();
+    }
+
+    /** The snapshots that follow a read failure, each with the one before it, which may still have the changes that it lacks. */
+    static Map<ChangesSnapshot, ChangesSnapshot> aroundReadFailures(List<ChangesSnapshot> newestFirst) {
+        var pairs = new LinkedHashMap<ChangesSnapshot, ChangesSnapshot>();
+        for (int i = 0; i + 1 < newestFirst.size(); i++) {
+            ChangesSnapshot after = newestFirst.get(i);
+            ChangesSnapshot before = newestFirst.get(i + 1);
+            if (after.snapshot.tags().contains(AFTER_READ_FAILURE) && before.generation() + 1 == after.generation()) {
+                pairs.put(after, before);
+            }
+        }
+        return pairs;
     }
 
     long generation() {

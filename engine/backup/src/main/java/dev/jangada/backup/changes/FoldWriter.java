@@ -5,6 +5,7 @@ import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.Snapshot;
@@ -35,6 +36,7 @@ final class FoldWriter {
     private final List<ChangesSnapshot> earlier;
     private final Folded parent;
     private final Optional<Problem> loss;
+    private final boolean followsReadFailure;
     private final DirectoryWriter root;
     private final Map<String, FoldIndex.Entry> entries;
     private final Map<String, TimelineDirectory> directories = new HashMap<>();
@@ -64,10 +66,12 @@ final class FoldWriter {
         var snapshots =
                 repository.record().losses().togetherWith(repository.snapshots().all((_, _) -> {}));
         this.earlier = ChangesSnapshot.newestFirst(snapshots, cluster);
+        var skipped = new ArrayList<Problem>();
         var salvage = new Salvage(
                 repository,
-                Folded.open(earlier, repository::uncachedTree, repository.location(), damaged),
+                Folded.open(earlier, repository::uncachedTree, repository.location(), damaged.andThen(skipped::add)),
                 damagedPacks);
+        this.followsReadFailure = salvage.hasReadFailure() || skipped.stream().anyMatch(DamageReason::isReadFailure);
         this.parent = salvage.remainder(earlier);
         this.loss = salvage.loss()
                 .map(cause -> new Problem(cause, ExitCode.CORRUPT, ChangesMessage.CHANGES_LOST, cluster, cause));
@@ -193,15 +197,12 @@ final class FoldWriter {
         Instant time = earlier.stream()
                 .map(before -> before.snapshot().time().plusMillis(1))
                 .reduce(now, (one, other) -> one.isAfter(other) ? one : other);
+        var tags = new ArrayList<>(List.of(ChangesSnapshot.TAG, ChangesSnapshot.GENERATION + generation));
+        if (followsReadFailure) {
+            tags.add(ChangesSnapshot.AFTER_READ_FAILURE);
+        }
         writer.finish(tree -> new Snapshot(
-                time,
-                tree,
-                newest.map(ChangesSnapshot::id),
-                List.of("/" + Folded.ROOT),
-                cluster,
-                "",
-                List.of(ChangesSnapshot.TAG, ChangesSnapshot.GENERATION + generation),
-                tool));
+                time, tree, newest.map(ChangesSnapshot::id), List.of("/" + Folded.ROOT), cluster, "", tags, tool));
     }
 
     /** The directory of a timeline, with a subdirectory for each day in UTC. */

@@ -85,6 +85,14 @@ final class FoldedCopy {
                 }));
     }
 
+    /** Adds to the next snapshot of a log what it lacks of an earlier one, and can be read. */
+    static void fill(FoldWriter next, Folded earlier, String cluster) {
+        earlier.index()
+                .timelines()
+                .values()
+                .forEach(new FoldedCopy(earlier, next, cluster, reportedByChecks -> {})::add);
+    }
+
     private void add(FoldIndex.Entry timeline) {
         TimelineHeader header = timeline.header();
         for (Span span : timeline.spans()) {

@@ -4,6 +4,7 @@ import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.index.MasterIndex;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds what is permanently lost of a snapshot of the change log: damaged directories, and blobs that the index lacks. Older snapshots
+ * Finds what is lost of a snapshot of the change log: damaged or unreadable directories, and blobs that the index lacks. Older snapshots
  * supply the segments that they still have, and the rest becomes a gap, which recent files can fill. Any other failure is thrown.
  */
 final class Salvage {
@@ -36,6 +37,7 @@ final class Salvage {
     private final Map<String, Map<String, List<Segment>>> damagedDays = new HashMap<>();
 
     private Optional<Problem> loss = Optional.empty();
+    private boolean hasReadFailure;
 
     /** Reads all directories of a snapshot that have not expired, but no changes. */
     Salvage(Repository repository, Folded newest) {
@@ -59,6 +61,11 @@ final class Salvage {
         return loss;
     }
 
+    /** Whether some of the loss is in files that may be readable again later. */
+    boolean hasReadFailure() {
+        return hasReadFailure;
+    }
+
     private void inspect(String timeline, String day) {
         var intact = new ArrayList<Segment>();
         var damage = new ArrayList<Problem>();
@@ -74,6 +81,7 @@ final class Salvage {
         if (!damage.isEmpty()) {
             damagedDays.computeIfAbsent(timeline, _ -> new HashMap<>()).put(day, intact);
             loss = loss.or(() -> Optional.of(damage.getFirst()));
+            hasReadFailure |= damage.stream().anyMatch(DamageReason::isReadFailure);
         }
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
@@ -150,6 +151,35 @@ class SalvageTest {
                 .satisfies(hasProblem(ChangesMessage.CHANGES_LOST));
         assertThat(recording.log().timelines()).isEmpty();
         assertThat(recording.fold().warnings()).isEmpty();
+    }
+
+    @Test
+    void changesThatCouldNotBeReadAreHeldAndPutBack() {
+        recordTwoDays();
+        String pack = treePack(5).path();
+        recording.beforeRequest = (request, subject) -> {
+            if (subject instanceof Handle handle && handle.path().equals(pack)) {
+                throw new Problem(ExitCode.FAILED, RepositoryMessage.CANNOT_READ, pack, "Input/output error");
+            }
+        };
+        foldWithLoss();
+        for (int revision = 212; revision <= 221; revision += 3) {
+            assertThat(recording.files(revision).fold().warnings()).isEmpty();
+        }
+        assertThat(forget(RetentionPolicy.NONE.keepChanges(ResticDuration.parse("7d")), timeOf(221)))
+                .isEmpty();
+        assertThat(recording.log().at(5)).isEmpty();
+        assertThat(recording.read(200, 221)).isEqualTo(Recording.history(200, 221));
+        assertThat(ChangeExpiry.plan(recording.repository, CLUSTER, timeOf(220)).superseded())
+                .as("the held snapshots expire with their changes")
+                .hasSize(2);
+        assertThat(ChangeLogHealing.afterReadFailures(recording.repository, CLUSTER))
+                .isFalse();
+
+        recording.beforeRequest = (request, subject) -> {};
+        assertThat(ChangeLogHealing.afterReadFailures(recording.repository, CLUSTER))
+                .isTrue();
+        assertThat(recording.read(0, 6)).isEqualTo(Recording.history(0, 6));
     }
 
     @Test
