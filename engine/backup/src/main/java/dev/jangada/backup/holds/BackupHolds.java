@@ -9,11 +9,8 @@ import dev.jangada.backup.format.EtcdSnapshotInfo;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.format.UidTag;
-import dev.jangada.backup.messages.BackupMessage;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
-import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -199,15 +196,13 @@ public final class BackupHolds {
         return manifest(backup).map(manifest -> manifest.hostFiles().hosts()).orElse(List.of());
     }
 
-    /** Empty if it is damaged, absent or of a newer format, none of which may prevent a new backup. */
+    /** Empty if it is damaged, absent, denied or of a newer format, none of which may prevent a new backup. */
     public Optional<BackupManifest> manifest(Backup backup) {
         return manifests.computeIfAbsent(backup.id(), _ -> {
             try {
                 return Optional.of(reader.apply(backup));
             } catch (Problem problem) {
-                if (problem.exitCode() != ExitCode.CORRUPT
-                        && problem.message() != RepositoryMessage.PATH_NOT_FOUND
-                        && problem.message() != BackupMessage.NEWER_FORMAT) {
+                if (problem.isTransient()) {
                     throw problem;
                 }
                 return Optional.empty();

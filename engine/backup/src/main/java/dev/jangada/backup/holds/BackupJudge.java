@@ -72,6 +72,10 @@ public final class BackupJudge {
         manifest.etcd().ifPresent(this::recovery);
         hosts();
         objects();
+        earlier.ofThisCluster()
+                .findFirst()
+                .filter(last -> earlier.manifest(last).isEmpty())
+                .ifPresent(holds::openUncompared);
         if (!isOtherCluster && !circumstances.isNewCluster()) {
             new DeletionHolds(earlier, holds, comparison).judge(manifest.complete(), circumstances.routineNamespaces());
         }

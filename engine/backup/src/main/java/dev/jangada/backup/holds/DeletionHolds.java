@@ -58,6 +58,7 @@ public final class DeletionHolds {
                     }
                     break;
                 }
+                earlier.ofThisCluster().findFirst().ifPresent(holds::openUncompared);
             }
         }
         List<Hold> open = holds.all().stream()

@@ -28,6 +28,9 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
     public static final String CLUSTER = "cluster";
     public static final String CLOCK = "clock";
 
+    /** The content of a backup that could not be read when the next one was made. */
+    public static final String UNCOMPARED = "uncompared";
+
     /** The recorded changes. */
     public static final String CHANGES = "changes";
 
@@ -156,6 +159,10 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
             return LocalizedMessage.of(HoldMessage.WITHOUT_COPY, since, why(), fixCause);
         }
         Copy held = copy.get();
+        if (reason == HoldReason.UNCOMPARED) {
+            return LocalizedMessage.of(
+                    HoldMessage.HELD_UNCOMPARED, held.source(), held.time(), until().orElseThrow(), acceptCommand);
+        }
         if (reason == HoldReason.TIME_JUMP) {
             return LocalizedMessage.of(HoldMessage.AGES_FROM, until().orElseThrow(), held.time(), why());
         }
@@ -180,7 +187,7 @@ public record Hold(String subject, HoldReason reason, Instant since, Optional<Co
                         HoldMessage.OTHER_OR_ACCEPT,
                         commands.apply(new String[] {"jangada", "backup", "list"}),
                         releaseCommand(commands));
-        return reason == HoldReason.WRONG_CLOCK
+        return reason == HoldReason.WRONG_CLOCK || reason == HoldReason.UNCOMPARED
                 ? describe(commands)
                 : LocalizedMessage.of(HoldMessage.WITH_DAMAGED_COPY, since, why(), held.source(), held.time(), next);
     }

@@ -3,6 +3,8 @@ package dev.jangada.backup.holds;
 import dev.jangada.problem.Message;
 
 enum HoldMessage implements Message {
+    UNCOMPARED,
+    HELD_UNCOMPARED,
     UNREAD,
     SHRUNK,
     REPLACED,

@@ -31,6 +31,8 @@ public enum HoldReason {
     OBJECTS_DELETED(false, 14, HoldMessage.OBJECTS_DELETED),
     /** etcd was recovered or restored, possibly to an earlier state. */
     RECOVERED(false, 30, HoldMessage.RECOVERED),
+    /** The next backup could not be compared with this one, so it is unknown what that lacks. */
+    UNCOMPARED(false, 30, HoldMessage.UNCOMPARED),
     /** Either no backup was made for a long time, or all clocks have jumped. */
     TIME_JUMP(false, 7, HoldMessage.TIME_JUMP),
     /** The recorder is dead, which has an alarm of its own. This hold follows from the change log, and is not stored. */

@@ -53,7 +53,13 @@ record ObjectCount(BackupHolds earlier, OpenHolds holds) {
                 .findFirst()
                 .orElse(null);
         if (last == null) {
-            return count;
+            // The usual number is in a tag, so a loss shows even if no earlier backup can be read.
+            Optional<Backup> unread = earlier.ofThisCluster().findFirst();
+            if (unread.isEmpty() || count * BackupJudge.LOSS_FACTOR >= stored.orElse(0)) {
+                return count;
+            }
+            holds.open(Hold.OBJECTS, HoldReason.SHRUNK, Optional.of(Hold.Copy.in(unread.get(), 0)));
+            return stored.orElseThrow();
         }
         BackupManifest before = earlier.manifest(last).orElseThrow();
         long usual = stored.orElse(of(before));

@@ -1,5 +1,6 @@
 package dev.jangada.backup.holds;
 
+import dev.jangada.backup.format.Backup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,9 @@ import java.util.function.Function;
 
 /** The holds that a new backup takes over from the one before it, and changes. Unless it is {@link #add added}, a hold is the only one with its subject and reason. */
 public final class OpenHolds {
+
+    /** Storage that fails every night must not keep every backup. */
+    private static final int MAX_UNCOMPARED = 3;
 
     private final List<Hold> holds = new ArrayList<>();
     private final Instant now;
@@ -48,6 +52,11 @@ public final class OpenHolds {
         if (find(subject, reason).isEmpty()) {
             holds.add(new Hold(subject, reason, now, copy));
         }
+    }
+
+    /** Holds the previous backup because the new one could not be compared with it. Its data may be readable again later. */
+    void openUncompared(Backup previous) {
+        add(Hold.UNCOMPARED, HoldReason.UNCOMPARED, Hold.Copy.in(previous, 0), MAX_UNCOMPARED);
     }
 
     /** Opens a further hold, unless one has this copy. If there are {@code limit} for this reason already, it replaces the newest. */

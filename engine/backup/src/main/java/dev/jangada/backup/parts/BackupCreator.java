@@ -92,6 +92,8 @@ public final class BackupCreator {
                 // Hosts that do not answer take longest, so they begin first.
                 Background<HostFilesCapture> hosts = Background.start(
                         () -> HostFilesCapture.run(request.hosts(), request.workstation(), writer.root()))) {
+            // Read before anything is written, so that a pack which fails is not reused.
+            earlier.last().ifPresent(earlier.holds()::manifest);
             var parent = new ParentObjects(repository, earlier.backups(), request.tool());
             BackupInputs inputs =
                     BackupInputs.open(request, snapshot, () -> hosts.await().keys());

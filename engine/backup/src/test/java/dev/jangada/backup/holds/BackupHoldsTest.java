@@ -32,6 +32,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ final class BackupHoldsTest {
     private final List<Backup> backups = new ArrayList<>();
     private final Map<Backup, BackupManifest> manifests = new HashMap<>();
     private final Set<Long> damaged = new HashSet<>();
+    private final Set<Long> unreadable = new HashSet<>();
 
     private RetentionPolicy policy = LAST_ONE;
     private int today = -1;
@@ -78,7 +80,7 @@ final class BackupHoldsTest {
     private Map<String, Integer> hosts = Map.of("a", 5000, "b", 5000);
 
     private Circumstances circumstances = Circumstances.NONE;
-    private DeletionHolds.Comparison comparison = (_, _) -> Optional.empty();
+    private DeletionHolds.Comparison comparison = (_, _) -> Optional.of(new TreeMap<>());
 
     private static Instant night(long number) {
         return FIRST_NIGHT.plus(Duration.ofDays(number));
@@ -93,11 +95,14 @@ final class BackupHoldsTest {
     }
 
     private BackupHolds holds() {
-        return new BackupHolds(
-                backups,
-                time(),
-                backup -> damaged.contains(number(backup)),
-                backup -> Objects.requireNonNull(manifests.get(backup)));
+        return new BackupHolds(backups, time(), backup -> damaged.contains(number(backup)), this::manifest);
+    }
+
+    private BackupManifest manifest(Backup backup) {
+        if (unreadable.contains(number(backup))) {
+            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.FILE_UNREADABLE, "data/00", "/mnt", "I/O error");
+        }
+        return Objects.requireNonNull(manifests.get(backup));
     }
 
     private List<String> open() {
@@ -479,8 +484,32 @@ final class BackupHoldsTest {
                         new TreeMap<>(number(before) < 2 ? Map.of("shop", DeletedObjects.Loss.NAMESPACE) : Map.of()));
         nights(10);
 
-        assertThat(open()).containsExactly("namespace:shop namespace-deleted 1");
-        assertThat(stored()).containsExactly(1L, 11L, 12L);
+        assertThat(open()).containsExactly("uncompared uncompared 2", "namespace:shop namespace-deleted 1");
+        assertThat(stored()).containsExactly(1L, 2L, 11L, 12L);
+    }
+
+    @Test
+    void aBackupThatCannotBeReadIsHeldForAMonth() {
+        nights(2);
+        unreadable.add(1L);
+        nights(10);
+        assertThat(open()).containsExactly("uncompared uncompared 1");
+        assertThat(stored()).containsExactly(1L, 11L);
+
+        nights(22);
+        assertThat(open()).isEmpty();
+        assertThat(stored()).containsExactly(33L);
+    }
+
+    @Test
+    void aLossOfObjectsIsHeldEvenIfNoEarlierBackupCanBeRead() {
+        nights(2);
+        unreadable.add(1L);
+        objects = 10;
+        nights(40);
+
+        assertThat(open()).containsExactly("objects shrunk 1");
+        assertThat(stored()).containsExactly(1L, 41L);
     }
 
     /** A loss in the namespace shop follows the backups of these nights. */
