@@ -1,7 +1,6 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
@@ -118,14 +117,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
 
     /** The word "intact" must not come first if the volume data is damaged or missing. */
     private void text(CheckRepository.Result result) {
-        for (Backup backup : result.vanished().backups()) {
-            jangada.terminal()
-                    .say(
-                            RepositoryCommandMessage.BACKUP_VANISHED,
-                            backup.id().brief(),
-                            backup.cluster(),
-                            TimeFormat.text(backup.time()));
-        }
+        VanishedText.sentences(jangada.terminal(), result.vanished()).forEach(jangada.terminal()::paragraph);
         if (!result.vanished().isEmpty()
                 && result.outer().report().isIntact()
                 && result.volumes().stream().allMatch(part -> part.report().isIntact())) {

@@ -1,8 +1,10 @@
 package dev.jangada.cli.repository;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.cli.access.RepositoryAccessOptions;
+import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
@@ -10,7 +12,9 @@ import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.maintenance.AcceptLosses;
 import dev.jangada.operations.maintenance.RepairRepository;
+import dev.jangada.operations.maintenance.RewrittenBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -54,11 +58,8 @@ final class RepositoryRepairCommand implements Callable<Integer> {
                 accept(repository, json);
                 return ExitCode.DONE.code();
             }
-            RepairRepository.Result result;
-            try (Progress progress = Progress.start(jangada.terminal())) {
-                progress.stage(jangada.terminal().text(RepositoryCommandMessage.REPAIRING));
-                result = RepairRepository.run(access.cluster(jangada), repository, everyPack);
-            }
+            reportPutBack(undoRewrites(repository), json);
+            RepairRepository.Result result = repair(repository);
             result.indexes().forEach((location, repair) -> {
                 boolean isOuter = location.equals(repository.location());
                 if (!isOuter && !output.isJson()) {
@@ -79,27 +80,56 @@ final class RepositoryRepairCommand implements Callable<Integer> {
         }
     }
 
+    private RepairRepository.Result repair(Repository repository) {
+        try (Progress progress = Progress.start(jangada.terminal())) {
+            progress.stage(jangada.terminal().text(RepositoryCommandMessage.REPAIRING));
+            return RepairRepository.run(access.cluster(jangada), repository, everyPack);
+        }
+    }
+
+    /** A rewrite may have removed a secret, so {@code --yes} does not undo it. Returns how many snapshots were put back. */
+    private int undoRewrites(Repository repository) {
+        if (!jangada.terminal().canAsk() || jangada.globals().yes()) {
+            return 0;
+        }
+        return new RewrittenBackups(access.cluster(jangada), repository)
+                .putBackOriginals(count ->
+                        Confirmation.answer(jangada.terminal(), RepositoryCommandMessage.UNDO_REWRITE_ASK, count));
+    }
+
     private void accept(Repository repository, ObjectNode json) throws IOException {
-        VanishedSnapshots accepted = RepairRepository.acceptLosses(access.cluster(jangada), repository);
+        json.put("putBack", 0);
+        AcceptLosses.Plan accepted = new AcceptLosses(access.cluster(jangada), repository)
+                .run(new AcceptDialog(jangada, output.isJson(), result -> reportPutBack(result, json)));
         Terminal terminal = jangada.terminal();
         if (output.isJson()) {
-            VanishedJson.put(json.putObject("accepted"), accepted);
+            ObjectNode lost = json.putObject("accepted");
+            VanishedJson.put(lost, accepted.losses());
+            ArrayNode holds = lost.putArray("holds");
+            accepted.holds()
+                    .forEach(one -> holds.addObject()
+                            .put("cluster", one.cluster())
+                            .put("subject", one.hold().subject())
+                            .put("reason", one.hold().reason().code()));
             JsonOutput.print(terminal, json);
-        } else if (accepted.isEmpty()) {
+        } else if (accepted.losses().isEmpty()) {
             terminal.say(RepositoryCommandMessage.NOTHING_TO_ACCEPT, repository.location());
         } else {
-            accepted.list().ifPresent(list -> terminal.say(RepositoryCommandMessage.LOSSES_ACCEPTED, list));
+            accepted.losses().list().ifPresent(list -> terminal.say(RepositoryCommandMessage.LOSSES_ACCEPTED, list));
             terminal.say(RepositoryCommandMessage.DELETIONS_CONTINUE, repository.location());
         }
     }
 
-    private void reportHealing(RepairRepository.Result result, ObjectNode json) {
-        Terminal terminal = jangada.terminal();
-        json.put("putBack", result.putBack());
-        if (result.putBack() > 0 && !output.isJson()) {
-            terminal.say(RepositoryCommandMessage.REPAIR_PUT_BACK, result.putBack());
+    private void reportPutBack(int count, ObjectNode json) {
+        json.put("putBack", json.path("putBack").asInt() + count);
+        if (count > 0 && !output.isJson()) {
+            jangada.terminal().say(RepositoryCommandMessage.REPAIR_PUT_BACK, count);
         }
-        result.isHealed().ifPresent(isHealed -> json.put("restorable", isHealed));
+    }
+
+    private void reportPutBack(RepairRepository.Result result, ObjectNode json) {
+        Terminal terminal = jangada.terminal();
+        reportPutBack(result.putBack(), json);
         for (RepairRepository.Healed healed : result.healed()) {
             json.withArrayProperty("healedFrom")
                     .addObject()
@@ -116,17 +146,24 @@ final class RepositoryRepairCommand implements Callable<Integer> {
                         healed.hasChanges() ? 1 : 0);
             }
         }
-        if (!result.vanished().isEmpty()) {
-            VanishedJson.put(json.putObject("vanished"), result.vanished());
+    }
+
+    private void reportHealing(RepairRepository.Result result, ObjectNode json) {
+        Terminal terminal = jangada.terminal();
+        reportPutBack(result, json);
+        result.isHealed().ifPresent(isHealed -> json.put("restorable", isHealed));
+        VanishedSnapshots vanished = result.vanished();
+        if (!vanished.isEmpty()) {
+            VanishedJson.put(json.putObject("vanished"), vanished);
             terminal.out().flush();
-            String accept = access.followUp(jangada, "jangada", "repository", "repair", "--accept-losses");
-            result.vanished()
-                    .list()
-                    .ifPresentOrElse(
-                            list -> terminal.warn(RepositoryCommandMessage.REPAIR_STILL_VANISHED, list, accept),
-                            () -> result.vanished()
-                                    .problem(words -> access.followUp(jangada, words))
-                                    .ifPresent(terminal::warn));
+            if (vanished.hasVanished() && !vanished.isAfterMove()) {
+                terminal.warn(
+                        RepositoryCommandMessage.REPAIR_STILL_VANISHED,
+                        vanished.list().orElseThrow(),
+                        access.followUp(jangada, "jangada", "repository", "repair", "--accept-losses"));
+            } else {
+                vanished.problem(words -> access.followUp(jangada, words)).ifPresent(terminal::warn);
+            }
         } else if (result.isHealed().equals(Optional.of(false))) {
             terminal.out().flush();
             terminal.warn(RepositoryCommandMessage.REPAIR_NOT_HEALED);

@@ -7,6 +7,7 @@ import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.BrowseRepository;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * @param backups the newest first
  * @param evidence what was done with backups, also with those that were removed since, the oldest first
  * @param damaged how many snapshot documents cannot be read, each of which may be a backup
- * @param vanished how many backups are gone although Jangada has not removed them
+ * @param vanished what is gone although Jangada has not removed it
  * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
  * @param holds the last good copies that retention keeps
  */
@@ -30,7 +31,7 @@ public record BackupList(
         List<ListedBackup> backups,
         List<EvidenceEntry> evidence,
         int damaged,
-        int vanished,
+        VanishedSnapshots vanished,
         Optional<ClusterChange> clusterChange,
         List<Hold> holds) {
 
@@ -62,7 +63,7 @@ public record BackupList(
                 listed,
                 index.entries(),
                 listing.damaged().size(),
-                listing.vanished().backups().size(),
+                listing.vanished(),
                 listing.clusterChange(),
                 listing.holds(cluster));
     }

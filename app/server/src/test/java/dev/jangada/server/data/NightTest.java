@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.repository.format.Id;
@@ -94,7 +95,7 @@ class NightTest {
                         .reversed())
                 .toList();
         return Night.of(
-                new BackupList("here", newestFirst, evidence, 0, 0, Optional.empty(), List.of()),
+                new BackupList("here", newestFirst, evidence, 0, VanishedSnapshots.NONE, Optional.empty(), List.of()),
                 RECIFE,
                 TODAY,
                 Settings.DEFAULT.schedule(),
@@ -164,10 +165,23 @@ class NightTest {
         var partial = backup(TODAY.minusDays(1), BackupState.PARTIAL, Backup.INCOMPLETE);
         var limited = backup(TODAY, BackupState.VERIFIED, Backup.COMPLETE, "jangada-part=0123456789abcdef");
         assertThat(new BackupList(
-                                "here", List.of(limited, partial, whole), List.of(), 0, 0, Optional.empty(), List.of())
+                                "here",
+                                List.of(limited, partial, whole),
+                                List.of(),
+                                0,
+                                VanishedSnapshots.NONE,
+                                Optional.empty(),
+                                List.of())
                         .latest())
                 .hasValue(whole.backup());
-        assertThat(new BackupList("here", List.of(limited, partial), List.of(), 0, 0, Optional.empty(), List.of())
+        assertThat(new BackupList(
+                                "here",
+                                List.of(limited, partial),
+                                List.of(),
+                                0,
+                                VanishedSnapshots.NONE,
+                                Optional.empty(),
+                                List.of())
                         .latest())
                 .hasValue(limited.backup());
     }
@@ -209,7 +223,7 @@ class NightTest {
                 List.of(backup(TODAY.minusDays(7), BackupState.VERIFIED)),
                 List.of(),
                 0,
-                0,
+                VanishedSnapshots.NONE,
                 Optional.empty(),
                 List.of());
         assertThat(Night.of(list, RECIFE, TODAY, weekly, Settings.DEFAULT.retention()))

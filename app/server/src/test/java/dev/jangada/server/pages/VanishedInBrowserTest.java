@@ -43,7 +43,7 @@ class VanishedInBrowserTest {
 
             Looks.inBothLanguages(tab, server.address() + "/backups?", "backups-with-loss");
             assertThat(tab.heading()).isEqualTo("No backups are left");
-            assertThat(tab.text()).contains("1 backup has vanished", "jangada repository repair");
+            assertThat(tab.text()).contains("Data has vanished", "backup " + brief, "jangada repository repair");
             assertThat(tab.complaints()).isEmpty();
         }
     }

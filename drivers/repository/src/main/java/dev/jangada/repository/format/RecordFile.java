@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ public final class RecordFile {
     private final Id name;
     private final boolean isCheckpoint;
     private final boolean isIncomplete;
+    private final boolean isFromWitness;
+    private final Optional<String> formerLocation;
     private final long generation;
     private final List<Block> blocks = new ArrayList<>();
     private final List<Id> removed;
@@ -50,6 +53,8 @@ public final class RecordFile {
         this.name = Id.of(bytes);
         this.isCheckpoint = header.path("checkpoint").asBoolean();
         this.isIncomplete = header.path("incomplete").asBoolean();
+        this.isFromWitness = header.path("witness").asBoolean();
+        this.formerLocation = header.optional("formerLocation").map(JsonNode::asText);
         this.generation = header.path("generation").asLong();
         this.removed = ids(header.path("removed"));
         header.path("replaces")
@@ -101,6 +106,16 @@ public final class RecordFile {
     /** Whether it says that the storage has lost files of the record. */
     public boolean isIncomplete() {
         return isIncomplete;
+    }
+
+    /** Whether a witness outside the storage has added its snapshots, because the storage lacked them. */
+    public boolean isFromWitness() {
+        return isFromWitness;
+    }
+
+    /** The repository in which its snapshots stayed behind, if they did; an empty text if its location is unknown. */
+    public Optional<String> formerLocation() {
+        return formerLocation;
     }
 
     /** The number of this checkpoint, or of the one that this update follows. */
@@ -171,6 +186,18 @@ public final class RecordFile {
             if (inBlock.size() == DOCUMENTS_PER_BLOCK) {
                 endBlock();
             }
+        }
+
+        /** See {@link RecordFile#isFromWitness}. */
+        public synchronized Builder fromWitness() {
+            header.put("witness", true);
+            return this;
+        }
+
+        /** See {@link RecordFile#formerLocation}. */
+        public synchronized Builder leftBehindIn(String location) {
+            header.put("formerLocation", location);
+            return fromWitness();
         }
 
         private void endBlock() {

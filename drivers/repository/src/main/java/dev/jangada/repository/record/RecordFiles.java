@@ -50,6 +50,7 @@ public final class RecordFiles {
     private final Set<Id> pending = new HashSet<>();
     private @Nullable RecordState state;
     private boolean keepsLocalCopy;
+    private Runnable whenKept = () -> {};
 
     /**
      * Makes no request.
@@ -71,6 +72,23 @@ public final class RecordFiles {
 
     private String name() {
         return kind == FileKind.RECORD ? "record" : "volumerecord";
+    }
+
+    /** The directory that has the local copies of both records of the repository. */
+    Optional<Path> localDirectory() {
+        return local.map(Path::getParent);
+    }
+
+    synchronized void whenKept(Runnable listener) {
+        whenKept = listener;
+    }
+
+    /** The record together with this machine's copy of it from another location, whose {@link #localDirectory} is given. */
+    synchronized RecordState mergedWith(Path directory) {
+        var other = new RecordFiles(storage, kind, Optional.of(directory));
+        other.readLocal();
+        last().files().forEach(file -> other.known.put(file.name(), file));
+        return RecordState.of(other.known.values(), last().listed(), Set.of());
     }
 
     RecordFile.Builder newFile() {
@@ -140,7 +158,10 @@ public final class RecordFiles {
         pending.removeAll(listed);
         state = RecordState.of(known.values(), listed, pending);
         known.values().retainAll(new HashSet<>(state.files()));
-        local.filter(_ -> keepsLocalCopy).ifPresent(directory -> writeLocal(directory, before));
+        if (keepsLocalCopy && local.isPresent()) {
+            writeLocal(local.get(), before);
+            whenKept.run();
+        }
         return state;
     }
 
@@ -228,7 +249,7 @@ public final class RecordFiles {
         var _ = remember(listed);
     }
 
-    /** Adds a file for which the storage has no space. {@link #upload} stores it later. */
+    /** Adds a file that cannot be stored now. {@link #upload} stores it later. */
     synchronized void addLocally(RecordFile file) {
         keepsLocalCopy = true;
         Set<Id> listed = last().listed();

@@ -27,10 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Compares the snapshots of a repository with the record of those that must exist, and keeps that record up to date. See {@code
@@ -65,6 +63,11 @@ public final class RecordOfSnapshots {
     /** The snapshots that must exist, as the record was last read. Only the first call makes requests. */
     public Set<Id> recorded() {
         return record.map(files -> files.last().snapshots()).orElse(Set.of());
+    }
+
+    /** The copy of the record on this machine; empty if it has no directory for one. */
+    public Optional<LocalRecord> local() {
+        return record.flatMap(files -> files.localDirectory().map(directory -> new LocalRecord(files, directory)));
     }
 
     /** Notes that a reader has gone on without some snapshots, so that nothing is deleted on the basis of what it has seen. */
@@ -159,7 +162,7 @@ public final class RecordOfSnapshots {
         existing.addAll(unlisted);
         absent.removeAll(unlisted);
         boolean isLost = after.isIncomplete() || (isExpected && !after.hasCheckpoint());
-        return new Comparison(existing, unlisted.isEmpty(), new SnapshotLosses(vanished(absent, existing), isLost));
+        return new Comparison(existing, unlisted.isEmpty(), losses(absent, existing, after, isLost));
     }
 
     /** Whether a repository without a record cannot be taken for one of an earlier release. */
@@ -168,16 +171,12 @@ public final class RecordOfSnapshots {
                 || (listed.isEmpty() && !snapshots.list(FileKind.INDEX).isEmpty() && list().isEmpty());
     }
 
-    /** Snapshots that restic has made are restic's to remove. */
-    private Map<Id, Snapshot> vanished(Set<Id> absent, Set<Id> existing) {
-        if (absent.isEmpty()) {
-            return Map.of();
+    private SnapshotLosses losses(Set<Id> absent, Set<Id> existing, RecordState state, boolean isLost) {
+        var readable = new ConcurrentHashMap<Id, Snapshot>();
+        if (!absent.isEmpty()) {
+            load(existing, (id, json) -> parse(json).ifPresent(snapshot -> readable.put(id, snapshot)));
         }
-        var readable = new ConcurrentLinkedQueue<Snapshot>();
-        load(existing, (_, json) -> parse(json).ifPresent(readable::add));
-        Map<Id, Snapshot> vanished = notReplaced(absent, readable);
-        vanished.values().removeIf(snapshot -> !isOwn(snapshot));
-        return vanished;
+        return new AbsentSnapshots(readable).losses(notReplaced(absent, readable.values()), state, isLost);
     }
 
     /**
@@ -199,12 +198,7 @@ public final class RecordOfSnapshots {
         return found;
     }
 
-    private static boolean isOwn(Snapshot snapshot) {
-        return Stream.concat(Stream.of(snapshot.program()), snapshot.tags().stream())
-                .anyMatch(word -> word.startsWith("jangada"));
-    }
-
-    private static Optional<Snapshot> parse(byte[] json) {
+    static Optional<Snapshot> parse(byte[] json) {
         try {
             return Optional.of(Snapshot.parse(json));
         } catch (MalformedException reportedByChecks) {
@@ -216,47 +210,33 @@ public final class RecordOfSnapshots {
     public Map<Id, Snapshot> snapshots(Set<Id> ids) {
         var found = new TreeMap<Id, Snapshot>();
         record.filter(_ -> !ids.isEmpty())
-                .ifPresent(files -> forEachDocument(
-                        files.last(), ids, (id, json) -> parse(json).ifPresent(snapshot -> found.put(id, snapshot))));
+                .ifPresent(files -> files.last()
+                        .forEachDocument(
+                                ids, (id, json) -> parse(json).ifPresent(snapshot -> found.put(id, snapshot))));
         return found;
     }
 
     /** The JSON of a snapshot, if the record has it. */
     public Optional<byte[]> document(Id id) {
         var found = new HashMap<Id, byte[]>();
-        record.ifPresent(files -> forEachDocument(files.last(), Set.of(id), found::put));
+        record.ifPresent(files -> files.last().forEachDocument(Set.of(id), found::put));
         return Optional.ofNullable(found.get(id));
     }
 
     /** Passes on the JSON of those of some snapshots that the record has. */
     public void forEachDocument(Set<Id> ids, BiConsumer<Id, byte[]> consumer) {
-        record.ifPresent(files -> forEachDocument(files.last(), ids, consumer));
+        record.ifPresent(files -> files.last().forEachDocument(ids, consumer));
     }
 
     /** Saves recorded snapshots as a copy would: with new IDs, and the old ones as {@code original}. */
     public void copy(Set<Id> ids, EncryptedFiles target) {
-        record.ifPresent(files -> forEachDocument(files.last(), ids, (id, json) -> {
+        record.ifPresent(files -> files.last().forEachDocument(ids, (id, json) -> {
             try {
                 var _ = target.save(FileKind.SNAPSHOT, SnapshotCopy.of(json, id));
             } catch (MalformedException e) {
                 throw snapshots.damaged(FileKind.SNAPSHOT, id, e);
             }
         }));
-    }
-
-    private void forEachDocument(RecordState state, Set<Id> ids, BiConsumer<Id, byte[]> consumer) {
-        var left = new HashSet<>(ids);
-        left.retainAll(state.snapshots());
-        for (RecordFile file : state.files()) {
-            try {
-                file.forEachDocument(left::contains, (id, json) -> {
-                    left.remove(id);
-                    consumer.accept(id, json);
-                });
-            } catch (MalformedException e) {
-                throw new IllegalStateException("a file of the record was compared with its hash", e);
-            }
-        }
     }
 
     /** Loads the JSON of those of some snapshots that can be read, on several threads. */
@@ -322,7 +302,9 @@ public final class RecordOfSnapshots {
             Comparison found = compare(files);
             if (found.losses().isRecordLost()) {
                 files.announce();
-            } else if (found.losses().isEmpty() && !files.last().hasCheckpoint()) {
+            } else if (!found.losses().isEmpty()) {
+                files.upload();
+            } else if (!files.last().hasCheckpoint()) {
                 ifPossible(beforeBeginning);
                 checkpoint(files, found.existing());
             }
@@ -444,7 +426,7 @@ public final class RecordOfSnapshots {
     /** Records snapshots that the storage has had before it was set back, so that they count as vanished. */
     public void expect(Map<Id, Snapshot> lost) {
         record.ifPresent(files -> {
-            RecordFile.Builder update = files.newFile();
+            RecordFile.Builder update = files.newFile().fromWitness();
             lost.forEach((id, snapshot) -> update.add(id, snapshot.bytes()));
             files.add(update.update(files.last().generation(), List.of()));
         });
@@ -453,7 +435,7 @@ public final class RecordOfSnapshots {
     private void checkpoint(RecordFiles files, Set<Id> existing) {
         RecordState state = files.last();
         RecordFile.Builder all = files.newFile();
-        forEachDocument(state, existing, all::add);
+        state.forEachDocument(existing, all::add);
         List<Id> others =
                 existing.stream().filter(id -> !state.snapshots().contains(id)).toList();
         // A stale listing, with the help of a cache, would bring back what has just been removed.

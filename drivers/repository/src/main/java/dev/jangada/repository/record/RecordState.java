@@ -1,6 +1,7 @@
 package dev.jangada.repository.record;
 
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.RecordFile;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,6 +94,27 @@ record RecordState(List<RecordFile> files, Set<Id> listed, List<Id> missing, boo
     /** Whether it may lack snapshots. A storage that has lost the files of one machine may have lost those of others too. */
     boolean isIncomplete() {
         return isDamaged || files.stream().anyMatch(RecordFile::isIncomplete);
+    }
+
+    /** Whether a machine has seen files that the storage has lost since. */
+    boolean isSetBack() {
+        return !missing.isEmpty() || files.stream().anyMatch(RecordFile::isIncomplete);
+    }
+
+    /** Passes on the JSON of those of some snapshots that must exist. */
+    void forEachDocument(Set<Id> ids, BiConsumer<Id, byte[]> consumer) {
+        var left = new HashSet<>(ids);
+        left.retainAll(snapshots);
+        for (RecordFile file : files) {
+            try {
+                file.forEachDocument(left::contains, (id, json) -> {
+                    left.remove(id);
+                    consumer.accept(id, json);
+                });
+            } catch (MalformedException e) {
+                throw new IllegalStateException("a file of the record was compared with its hash", e);
+            }
+        }
     }
 
     boolean hasCheckpoint() {

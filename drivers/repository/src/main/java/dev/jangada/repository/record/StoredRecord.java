@@ -12,11 +12,9 @@ import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.RecordFile;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
@@ -78,17 +76,7 @@ public record StoredRecord(RecordFiles files, EncryptedFiles storage, FileKind k
             return false;
         }
         RecordFile.Builder all = files.newFile();
-        Set<Id> left = new HashSet<>(state.snapshots());
-        for (RecordFile file : state.files()) {
-            try {
-                file.forEachDocument(left::contains, (id, json) -> {
-                    left.remove(id);
-                    all.add(id, json);
-                });
-            } catch (MalformedException e) {
-                throw new IllegalStateException("a file of the record was compared with its hash", e);
-            }
-        }
+        state.forEachDocument(state.snapshots(), all::add);
         files.add(state.next(all));
         return true;
     }

@@ -45,6 +45,9 @@ final class StatusEvaluator {
     private final Instant now;
     private final List<StatusFinding> findings = new ArrayList<>();
 
+    /** No copy heals what was rewritten on purpose. */
+    private boolean isOnlyRewritten;
+
     StatusEvaluator(StatusRequest order, Instant now) {
         this.order = order;
         this.now = now;
@@ -246,6 +249,8 @@ final class StatusEvaluator {
                     backups.damaged().getFirst().brief());
         }
         backups.vanished().problem(order.next()::line).ifPresent(loss -> add(FindingType.SNAPSHOTS_VANISHED, loss));
+        isOnlyRewritten =
+                backups.vanished().hasRewritten() && !backups.vanished().hasVanished();
         damaged(backups);
         clocks(backups);
         backups.locks().ifPresent(locks -> findings.addAll(locks.findings(order.next())));
@@ -330,7 +335,10 @@ final class StatusEvaluator {
     /** Call it after the other checks of the repository, whose damage a copy may heal. */
     void copies(CopyEvaluator copies) {
         findings.addAll(copies.findings());
-        if (findings.stream().map(StatusFinding::type).anyMatch(HEALABLE::contains)) {
+        if (findings.stream()
+                .map(StatusFinding::type)
+                .filter(type -> type != FindingType.SNAPSHOTS_VANISHED || !isOnlyRewritten)
+                .anyMatch(HEALABLE::contains)) {
             copies.healing().ifPresent(findings::add);
         }
     }

@@ -21,6 +21,8 @@ public enum LossKind {
     MISSING_VOLUMES("missing-volumes", true),
     /** The vanished backups of a volume; without a name, the record of the volume backups is lost. {@link VanishedSnapshots} reports it. */
     VANISHED_VOLUME("vanished-volume", false),
+    /** The backups of a volume that restic has rewritten. {@link VanishedSnapshots} reports it. */
+    REWRITTEN_VOLUME("rewritten-volume", false),
     /** Any other file or snapshot. */
     OTHER("other", false);
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** What checks have found damaged or missing in a repository, and is neither healed nor gone. */
 public record OpenDamage(Set<KnownDamage.Loss> losses) {
-    private static final int MAX_NAMED = 5;
+    static final int MAX_NAMED = 5;
 
     public OpenDamage {
         losses = Set.copyOf(losses);
@@ -81,7 +81,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
     /** What is damaged, and what to do; empty if nothing is. */
     public Optional<Problem> problem() {
         return Stream.of(LossKind.values())
-                .filter(kind -> kind != LossKind.VANISHED_VOLUME)
+                .filter(kind -> kind != LossKind.VANISHED_VOLUME && kind != LossKind.REWRITTEN_VOLUME)
                 .flatMap(kind -> describe(kind).stream())
                 .reduce((one, other) -> LocalizedMessage.of(VerifyMessage.LOSS_AND, one, other))
                 .map(all -> new Problem(ExitCode.CORRUPT, VerifyMessage.DAMAGE_FOUND, all));
@@ -100,7 +100,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
             case VOLUME_RUN -> VerifyMessage.LOST_VOLUME_RUNS;
             case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
             case DAMAGED_VOLUMES -> VerifyMessage.LOST_VOLUME_DATA;
-            case MISSING_VOLUMES, VANISHED_VOLUME -> VerifyMessage.MISSING_VOLUME_DATA;
+            case MISSING_VOLUMES, VANISHED_VOLUME, REWRITTEN_VOLUME -> VerifyMessage.MISSING_VOLUME_DATA;
             case OTHER -> VerifyMessage.LOST_FILES;
         };
         return names.isEmpty()

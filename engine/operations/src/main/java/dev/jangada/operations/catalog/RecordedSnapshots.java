@@ -11,11 +11,10 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.record.SnapshotLosses;
 import dev.jangada.volumes.store.VolumeBackup;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Compares both parts of a repository with their records of the snapshots that must exist. */
 public record RecordedSnapshots(Repository repository) {
@@ -60,11 +59,18 @@ public record RecordedSnapshots(Repository repository) {
     }
 
     private static Set<KnownDamage.Loss> named(SnapshotLosses losses) {
-        return Stream.concat(
-                        losses.vanished().entrySet().stream().map(entry -> name(entry.getKey(), entry.getValue())),
-                        losses.isRecordLost() ? Stream.of("") : Stream.empty())
-                .map(name -> LossKind.VANISHED_VOLUME.loss(name, "", name))
-                .collect(Collectors.toSet());
+        var named = new HashSet<KnownDamage.Loss>();
+        losses.vanished().forEach((id, snapshot) -> named.add(loss(LossKind.VANISHED_VOLUME, name(id, snapshot))));
+        losses.rewritten()
+                .forEach((id, rewrite) -> named.add(loss(LossKind.REWRITTEN_VOLUME, name(id, rewrite.original()))));
+        if (losses.isRecordLost()) {
+            named.add(loss(LossKind.VANISHED_VOLUME, ""));
+        }
+        return named;
+    }
+
+    private static KnownDamage.Loss loss(LossKind kind, String volume) {
+        return kind.loss(volume, "", volume);
     }
 
     private static String name(Id id, Snapshot snapshot) {

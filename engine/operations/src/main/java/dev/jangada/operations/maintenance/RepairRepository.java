@@ -13,7 +13,6 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.documents.DamageLog;
-import dev.jangada.repository.format.Id;
 import dev.jangada.repository.repair.IndexRepair;
 import dev.jangada.settings.CopySettings;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Rebuilds the indexes of the outer repository and of the one for volumes, puts back vanished snapshots, and heals damaged data from the copies. The caller closes the repository. */
@@ -74,7 +74,8 @@ public final class RepairRepository {
      */
     public static Result run(Cluster cluster, Repository repository, boolean readsEveryPack) {
         try (var _ = repository.listingTwice()) {
-            Result result = repair(cluster, repository, readsEveryPack);
+            Result result = repair(cluster, repository, readsEveryPack, _ -> true);
+            new RewrittenBackups(cluster, repository).passOnPins(result.vanished());
             if (result.putBack() > 0) {
                 cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
             }
@@ -82,43 +83,32 @@ public final class RepairRepository {
         }
     }
 
-    /**
-     * Records that what has vanished is gone, so that forget and prune work again. It deletes only the damaged snapshot files that the record lacks.
-     *
-     * @return what was accepted
-     */
+    /** As {@link AcceptLosses} without a terminal. Returns what was accepted. */
     public static VanishedSnapshots acceptLosses(Cluster cluster, Repository repository) {
-        VanishedSnapshots accepted;
-        try (var _ = repository.listingTwice()) {
-            accepted = new RecordedSnapshots(repository)
-                    .describe(
-                            repository.acceptLosses(),
-                            repository.nestedRepository().acceptLosses());
-            parts(repository).forEach(part -> removeLostFiles(cluster, part));
-        }
-        new CheckRepository(cluster, repository).reassess().forEach(cluster.notices()::warn);
-        cluster.name().ifPresent(name -> StatusPublisher.refresh(cluster, repository, name));
-        return accepted;
+        return new AcceptLosses(cluster, repository)
+                .run(AcceptLosses.Listener.UNATTENDED)
+                .losses();
     }
 
-    private static void removeLostFiles(Cluster cluster, Repository part) {
-        Set<Id> unreadable = part.damagedSnapshots();
-        if (unreadable.isEmpty() || part.isAppendOnly()) {
-            return;
-        }
-        // The cache may still have a file for a first record, and one wrong answer must not delete an intact file.
-        part.record().begin();
-        unreadable.retainAll(part.damagedSnapshots());
-        List<Id> lost = part.record().lacking(unreadable);
-        if (!lost.isEmpty()) {
-            part.forget(lost).ifPresent(cluster.notices()::warn);
-            lost.forEach(id -> cluster.notices()
-                    .announce(new Problem(
-                            ExitCode.DONE, UpkeepMessage.SNAPSHOT_FILE_REMOVED, id.brief(), part.location())));
+    /** Repairs as {@link #run}, but takes the exclusive lock for an index only if that lacks packs. */
+    static Result beforeAccepting(Cluster cluster, Repository repository) {
+        return repair(cluster, repository, false, RepairRepository::hasIncompleteIndex);
+    }
+
+    private static boolean hasIncompleteIndex(Repository part) {
+        try {
+            part.requireCompleteIndex();
+            return false;
+        } catch (Problem problem) {
+            if (problem.exitCode() != ExitCode.CORRUPT) {
+                throw problem;
+            }
+            return true;
         }
     }
 
-    private static Result repair(Cluster cluster, Repository repository, boolean readsEveryPack) {
+    private static Result repair(
+            Cluster cluster, Repository repository, boolean readsEveryPack, Predicate<Repository> rebuildsIndex) {
         var recorded = new RecordedSnapshots(repository);
         // Nothing can be written without an index. Its repair removes no data, and the trees still say what is needed.
         var indexes = new LinkedHashMap<String, IndexRepair>();
@@ -126,7 +116,9 @@ public final class RepairRepository {
         // Repairing the record and putting snapshots back only add files.
         if (!repository.isAppendOnly()
                 || (!isRecordRepaired && recorded.vanished().isEmpty())) {
-            parts(repository).forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
+            parts(repository).stream()
+                    .filter(rebuildsIndex)
+                    .forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
         }
         var fromRecord = new HealFromRecord(repository, cluster.notices()::warn);
         fromRecord.putBackVanished();

@@ -25,7 +25,6 @@ enum BackupsMessage implements Message {
     DAMAGED_NIGHTS,
     NO_NIGHTS_MISSING,
     DOCUMENTS_DAMAGED,
-    BACKUPS_VANISHED,
     NIGHTS,
     HEIGHT,
     SKIP_TIMELINE,

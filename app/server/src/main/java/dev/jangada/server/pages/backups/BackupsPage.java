@@ -75,7 +75,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                     Section.BACKUPS,
                     head(
                             h1(
-                                    list.vanished() + list.damaged() == 0
+                                    list.vanished().backups().isEmpty() && list.damaged() == 0
                                             ? BackupsMessage.NO_BACKUPS
                                             : BackupsMessage.NO_BACKUPS_LEFT),
                             p(BackupsMessage.NO_BACKUPS_HINT),
@@ -143,10 +143,14 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 format.age(newest.get().backup().time())));
     }
 
-    private static Html damaged(BackupList list) {
+    private Html damaged(BackupList list) {
+        Html vanished = list.vanished()
+                .problem(data.cluster().hints()::command)
+                .map(problem -> p(Mark.BAD.with(localized(locale -> Html.all(problem.in(locale))))))
+                .orElseGet(Html::all);
         return Html.all(
                 when(list.damaged() != 0, p(Mark.BAD.with(text(BackupsMessage.DOCUMENTS_DAMAGED, list.damaged())))),
-                when(list.vanished() != 0, p(Mark.BAD.with(text(BackupsMessage.BACKUPS_VANISHED, list.vanished())))));
+                vanished);
     }
 
     private Html repository(LocaleFormat format, BackupList list) {
