@@ -177,6 +177,8 @@ public final class RepositoryAccessOptions {
     private String[] words(Jangada jangada, String[] command, List<List<String>> options) {
         Stream<String> repository = options.stream()
                 .filter(option -> isPartOf(String.join(" ", command), option.getFirst()))
+                .filter(option -> !option.getFirst().equals("--repository")
+                        || !List.of(command).contains("-r"))
                 .flatMap(List::stream);
         if (List.of(command).contains("--accept")
                 && cluster(jangada).repository().copy().isPresent()) {

@@ -20,7 +20,7 @@ public record CopyAdvice(UserSettings settings) {
 
     /** The commands that messages advise for a repository, unless they name one. */
     private static final Pattern ADVISED_COMMAND = Pattern.compile(
-            "jangada (repository (check|repair|unlock|protect|migrate)|backup (list|show|verify|forget|prune))\\b(?!.* (-r|--repository)\\b)");
+            "jangada (repository (init|check|repair|unlock|protect|migrate)|backup (list|show|verify|forget|prune))\\b(?!.* (-r|--repository)\\b)");
 
     /** Names a copy in the commands that a problem advises. The modules below do not know that a repository is a copy. */
     public static Problem naming(CopySettings copy, Problem problem) {
@@ -73,10 +73,10 @@ public record CopyAdvice(UserSettings settings) {
         return copies.stream().map(CopySettings::name).collect(Collectors.joining(", "));
     }
 
-    /** A command, with its program, for the repository with a name or location. */
+    /** A command, with its program, for the repository with a name or location, unless it names one. */
     public String commandIn(String repository, String... words) {
-        return command(Stream.concat(Stream.of(words).skip(1), Stream.of("-r", repository))
-                .toArray(String[]::new));
+        Stream<String> option = List.of(words).contains("-r") ? Stream.empty() : Stream.of("-r", repository);
+        return command(Stream.concat(Stream.of(words).skip(1), option).toArray(String[]::new));
     }
 
     /** A command with the options that lead to the same settings, but none for a repository. */

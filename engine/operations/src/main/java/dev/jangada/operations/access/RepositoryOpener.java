@@ -16,6 +16,7 @@ import dev.jangada.repository.backend.s3.BucketReader;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.lock.LockWait;
 import dev.jangada.repository.messages.RepositoryMessage;
+import dev.jangada.repository.record.LocalRecord;
 import dev.jangada.repository.record.RecordFiles;
 import dev.jangada.repository.versions.OldVersions;
 import dev.jangada.settings.CopySettings;
@@ -241,15 +242,15 @@ public final class RepositoryOpener {
                         copies()));
     }
 
-    /** In a fleet, keeps the key that authenticates the status documents in the cluster's own repository. */
+    /** If this is the cluster's own repository, follows its backups, and in a fleet keeps the key that authenticates its status documents. */
     private Repository remembered(RepositoryLocation location, Repository repository) {
-
         user.settings()
                 .member()
                 .filter(_ -> RepositoryChoice.location(choice.first())
                         .filter(location::isSamePlace)
                         .isPresent())
                 .ifPresent(member -> member.rememberStatusKey(user.folders(), repository.statusKey()));
+        MoveWitness.follow(user, location, repository, records(user.folders()));
         return repository;
     }
 
@@ -320,11 +321,20 @@ public final class RepositoryOpener {
                     locking(location, options()),
                     copy().flatMap(_ -> configurationOfFirst()));
             var _ = remembered(location, created.repository());
-
+            noteCreated(created.repository());
             warnOfLimits(created.repository());
             return created;
         } catch (Problem problem) {
             throw withRemedy(problem, location);
+        }
+    }
+
+    /** Disks that this machine has prepared at one location can take turns there. */
+    private void noteCreated(Repository created) {
+        try {
+            created.record().local().ifPresent(LocalRecord::keep);
+        } catch (Problem keptByTheFirstBackup) {
+            user.notices().detail(keptByTheFirstBackup);
         }
     }
 

@@ -163,6 +163,12 @@ public final class UserSettings {
         return Optional.ofNullable(path);
     }
 
+    /** Whether the file still names the repository that it named when it was read. */
+    boolean namesSameRepository() {
+        var again = new UserSettings(path(), member, environment, Notices.SILENT);
+        return again.get().repository().url().equals(get().repository().url());
+    }
+
     /** The Kubespray inventory that the settings name. */
     Optional<Path> inventory() {
         return get().cluster().inventory();

@@ -79,7 +79,7 @@ public record CopyTarget(Optional<String> name, String location, Supplier<Reposi
         if (copy.isPresent()) {
             return of(cluster, copy.get(), passphrase);
         }
-        if (source.copy().isPresent() && source.isFirst(nameOrUrl)) {
+        if (source.isFirst(nameOrUrl)) {
             RepositoryOpener first = source.forFirst();
             return new CopyTarget(
                     Optional.empty(),

@@ -7,6 +7,7 @@ import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.RepositoryOverrides;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.drill.StoredDrills;
@@ -112,6 +113,14 @@ final class Commands {
             }
             return true;
         });
+    }
+
+    /** {@code backup copy -r FORMER --to FIRST}. */
+    static boolean fetch(Cluster cluster, Path former) {
+        return copy(
+                cluster.withRepository(() -> new RepositoryOverrides(
+                        Optional.of(former.toString()), Optional.empty(), Optional.empty(), true, Duration.ZERO)),
+                Path.of(cluster.repository().location().toString()));
     }
 
     static boolean verify(Cluster cluster, Id backup) {

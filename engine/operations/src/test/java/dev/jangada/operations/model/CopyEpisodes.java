@@ -202,6 +202,7 @@ record CopyEpisodes(Simulation life, CopyModel copy) {
         copy.rules.keepLast = 1;
         copy.rules.keepChangesDays = 1;
         life.model.replaceFirst();
+        MoveEpisodes.giveUpFormerRepository(life);
         Fault.DELETED_OBJECTS.prepare(life);
         life.faults.add(Fault.DELETED_OBJECTS);
         var _ = Fault.DELETED_OBJECTS.begin(life);

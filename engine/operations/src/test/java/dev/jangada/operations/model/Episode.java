@@ -391,5 +391,6 @@ record Episode(String name, Consumer<Simulation> story) {
         assertThat(life.alarms.status().verdict())
                 .as("guarantee 4: status of a replaced repository")
                 .isNotEqualTo(OverallStatus.OK);
+        MoveEpisodes.giveUpFormerRepository(life);
     }
 }

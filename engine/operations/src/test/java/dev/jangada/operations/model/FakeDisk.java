@@ -35,7 +35,8 @@ final class FakeDisk {
         }
     }
 
-    final Path path;
+    /** It changes when the repository moves. */
+    volatile Path path;
 
     /** A bucket or a file server has the true time; a local disk has that of the machine. */
     final boolean hasOwnClock;

@@ -176,6 +176,8 @@ final class Machine implements AutoCloseable {
 
     /** The cluster for a check, which reads one disk without a cache, and leaves no traces in Jangada's state. */
     Cluster observer(FakeDisk observed) {
+        // It would take each other disk for a move of the repository.
+        Folders.restore(folder.resolve("observer/.local/state/jangada/records"), Map.of());
         return cluster(folder.resolve("observer"), true, _ -> new FakeBackend(observed, "", time, () -> {}, false));
     }
 

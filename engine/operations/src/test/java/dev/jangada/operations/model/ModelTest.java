@@ -24,6 +24,16 @@ class ModelTest extends SimulatedLives {
                                 .stream().takeWhile(_ -> !hasFailed).forEach(episode -> episode.play(life))));
     }
 
+    @Test
+    void theGuaranteesHoldWhenTheRepositoryMoves() {
+        liveAll(
+                1,
+                _ -> live(
+                        FIRST_SEED,
+                        FIRST_SEED,
+                        life -> new MoveEpisodes(life).all().forEach(episode -> episode.play(life))));
+    }
+
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {
