@@ -3,6 +3,8 @@ package dev.jangada.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.PackagedProgram;
@@ -121,6 +123,11 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
         return CliResult.withEnvironment(environment(), true, words(words));
     }
 
+    /** Runs {@code jangada} in this process, for a person at a terminal who types some lines. */
+    CliResult type(String lines, String... words) {
+        return CliResult.typing(environment(), lines, words(words));
+    }
+
     /** Runs {@code jangada} in this process, and returns its output. It must succeed. */
     public String must(String... words) {
         CliResult ran = run(words);
@@ -162,12 +169,7 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
                 Repository repository = Repository.open(backend, passphrase, RepositoryOptions.defaults())) {
             Id now = Id.parse(id);
             Snapshot snapshot = repository.snapshots().load(now);
-            var keys = new ArrayList<String>();
-            backend.list(FileKind.KEY, (name, size) -> keys.add(name));
-            EncryptionKey key = KeyFile.parse(backend.load(Handle.of(FileKind.KEY, keys.getFirst())))
-                    .decryptKey(passphrase)
-                    .orElseThrow();
-            Id then = new EncryptedFiles(backend, key)
+            Id then = files(backend)
                     .save(
                             FileKind.SNAPSHOT,
                             new Snapshot(
@@ -183,6 +185,40 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
                                     .bytes());
             repository.forget(List.of(now));
             return then.toString();
+        }
+    }
+
+    private static EncryptedFiles files(LocalBackend backend) throws IOException {
+        var keys = new ArrayList<String>();
+        backend.list(FileKind.KEY, (name, size) -> keys.add(name));
+        EncryptionKey key = KeyFile.parse(backend.load(Handle.of(FileKind.KEY, keys.getFirst())))
+                .decryptKey(PASSPHRASE.toCharArray())
+                .orElseThrow();
+        return new EncryptedFiles(backend, key);
+    }
+
+    /**
+     * A stand-in for {@code restic rewrite --forget}, which the lab's restic 0.14 lacks. It gives the newest backup the tree of the oldest, and
+     * stores that as restic 0.18 does: with the ID that the snapshot has now as its original, and without touching the record.
+     */
+    static void rewriteNewest(Path directory) throws IOException {
+        try (var backend = new LocalBackend(directory);
+                Repository repository =
+                        Repository.open(backend, PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
+            List<Backup> backups = new Backups(repository).list(Optional.empty());
+            Snapshot old = backups.getLast().snapshot();
+            var rewritten = new Snapshot(
+                    old.time(),
+                    backups.getFirst().tree(),
+                    old.parent(),
+                    old.paths(),
+                    old.host(),
+                    old.user(),
+                    old.tags(),
+                    old.program(),
+                    Optional.of(backups.getLast().id()));
+            var _ = files(backend).save(FileKind.SNAPSHOT, rewritten.bytes());
+            backend.remove(Handle.of(FileKind.SNAPSHOT, backups.getLast().id().toString()));
         }
     }
 
