@@ -16,6 +16,9 @@ final class LazyIndex {
     private final Set<Id> checked = new HashSet<>();
     private @Nullable ReloadableIndex index;
 
+    /** Also learns which packs a check has found damaged. */
+    private @Nullable LazyIndex origin;
+
     LazyIndex(EncryptedFiles files) {
         this.files = files;
     }
@@ -68,6 +71,14 @@ final class LazyIndex {
         suspects.addAll(damaged);
         checked.clear();
         checked.addAll(damaged);
+        if (origin != null) {
+            origin.suspect(damaged);
+        }
+    }
+
+    /** Tells the writers of another index what checks find, because some storage cannot hold the damage log. */
+    synchronized void reportTo(LazyIndex other) {
+        origin = other;
     }
 
     private void keepSuspects() {

@@ -478,6 +478,7 @@ public final class Repository implements AutoCloseable {
     public Repository forVerification() {
         var uncached = new Repository(
                 direct, unlocked, options.withCache(Optional.empty()), null, Set.of(), connection, ownRecord);
+        uncached.index.reportTo(index);
         if (hasCache()
                 && files().list(FileKind.INDEX).size() > Snapshots.FEW_FILES
                 && IndexLoader.areIntact(uncachedFiles(), index.get().index().savedFiles())) {

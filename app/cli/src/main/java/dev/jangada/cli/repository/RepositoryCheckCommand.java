@@ -18,6 +18,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.AffectedSnapshot;
+import dev.jangada.repository.check.ArchivedData;
 import dev.jangada.repository.check.CheckFinding;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,6 +93,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             text(result);
         }
         result.warnings().forEach(terminal::warn);
+        result.open().archived().ifPresent(terminal::warn);
         result.vanished().problem(words -> access.followUp(jangada, words)).ifPresent(problem -> {
             terminal.warn(problem);
             VanishedJson.put(json.putObject("vanished"), result.vanished());
@@ -112,7 +115,10 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         } else {
             CopyRecord.damageFound(access.cluster(jangada), terminal.locale());
         }
-        return (result.isIntact() ? ExitCode.DONE : ExitCode.CORRUPT).code();
+        if (!result.isUndamaged()) {
+            return ExitCode.CORRUPT.code();
+        }
+        return (result.isIntact() ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
 
     /** The word "intact" must not come first if the volume data is damaged or missing. */
@@ -125,7 +131,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             jangada.terminal().out().flush();
             return;
         }
-        if (result.outer().report().isIntact() && !result.isIntact()) {
+        if (result.outer().report().isIntact() && !result.isUndamaged()) {
             jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VOLUMES);
             jangada.terminal().out().flush();
         } else {
@@ -169,6 +175,15 @@ final class RepositoryCheckCommand implements Callable<Integer> {
                     .ifPresent(volume -> terminal.say(VolumeDataMessage.AFFECTED_VOLUME, volume.name()));
             printAffected(terminal, snapshot);
         }
+        if (report.isIntact() && !report.archived().snapshots().isEmpty()) {
+            terminal.say(
+                    RepositoryCommandMessage.CHECK_ARCHIVED,
+                    location,
+                    report.archived().snapshots().size(),
+                    report.snapshots());
+            terminal.out().flush();
+            return;
+        }
         if (report.isIntact()) {
             terminal.say(
                     RepositoryCommandMessage.CHECK_SOUND,
@@ -180,7 +195,14 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             terminal.out().flush();
             return;
         }
-        long whole = Math.max(0, report.snapshots() - report.affected().size());
+        long whole = Math.max(
+                0,
+                report.snapshots()
+                        - Stream.concat(
+                                        report.affected().stream().map(AffectedSnapshot::id),
+                                        report.archived().snapshots().stream())
+                                .distinct()
+                                .count());
         terminal.say(RepositoryCommandMessage.CHECK_UNAFFECTED, whole);
         terminal.out().flush();
         terminal.note(RepositoryCommandMessage.CHECK_DAMAGED, location);
@@ -278,7 +300,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
     private void json(String location, CheckReport report, VolumeCatalog volumes, ObjectNode json) {
         Terminal terminal = jangada.terminal();
         json.put("location", location)
-                .put("sound", report.isIntact())
+                .put("sound", report.isIntact() && report.archived().snapshots().isEmpty())
                 .put("snapshots", report.snapshots())
                 .put("trees", report.trees())
                 .put("packs", report.packs())
@@ -289,6 +311,14 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         boolean isIndexWhole = report.remedy(location).isEmpty();
         for (CheckFinding finding : report.findings()) {
             put(findings.addObject(), finding, sentence(english, finding, isIndexWhole));
+        }
+        ArchivedData archived = report.archived();
+        if (!archived.packs().isEmpty()) {
+            ObjectNode counts = json.putObject("archived")
+                    .put("packs", archived.packs().size())
+                    .put("bytes", archived.bytes());
+            archived.classes().stream().sorted().forEach(counts.putArray("storageClasses")::add);
+            archived.snapshots().stream().sorted().map(Id::toString).forEach(counts.putArray("snapshots")::add);
         }
         var affected = json.putArray("affected");
         for (AffectedSnapshot snapshot : report.affected()) {

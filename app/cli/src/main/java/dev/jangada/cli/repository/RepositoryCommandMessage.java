@@ -48,6 +48,7 @@ public enum RepositoryCommandMessage implements Message {
     CHECK_PACKS,
     CHECK_TREES,
     CHECK_SOUND,
+    CHECK_ARCHIVED,
     CHECK_NOT_READ,
     CHECK_DAMAGED,
     CHECK_REPLACE,

@@ -15,6 +15,7 @@ import java.util.Set;
  *
  * @param findings all findings, including harmless ones
  * @param affected the snapshots that cannot be read completely
+ * @param archived what cannot be read because it is in an archive class
  * @param snapshots number of snapshots
  * @param trees number of distinct trees
  * @param packs number of packs in the index
@@ -25,6 +26,7 @@ import java.util.Set;
 public record CheckReport(
         List<CheckFinding> findings,
         List<AffectedSnapshot> affected,
+        ArchivedData archived,
         int snapshots,
         int trees,
         int packs,
@@ -34,12 +36,12 @@ public record CheckReport(
 
     /** Returns a copy with the result of deleting the lock. */
     public CheckReport withLockProblem(Optional<Problem> lock) {
-        return new CheckReport(findings, affected, snapshots, trees, packs, packsRead, bytesRead, lock);
+        return new CheckReport(findings, affected, archived, snapshots, trees, packs, packsRead, bytesRead, lock);
     }
 
-    /** Returns the packs that are corrupt or missing. */
+    /** Returns the packs that writers must be told not to use: corrupt and missing ones, and archived ones that a listing does not show as such. */
     public Set<Id> damagedPacks() {
-        var damaged = new HashSet<Id>();
+        var damaged = new HashSet<>(archived.unlisted());
         for (CheckFinding finding : findings) {
             if (finding instanceof CheckFinding.DamagedPack pack) {
                 damaged.add(pack.pack());

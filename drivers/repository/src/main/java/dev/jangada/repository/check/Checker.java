@@ -21,6 +21,7 @@ import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.PackHeader;
 import dev.jangada.repository.format.PackedBlob;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.index.BlobLocation;
 import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.read.BlobReader;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -58,6 +61,9 @@ public final class Checker {
     private final PackChecker packs;
     private final Set<CheckFinding> findings = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Set<Place> bad = Collections.synchronizedSet(new HashSet<>());
+    private final Map<Id, Long> sizes = new HashMap<>();
+    private final Set<String> archiveClasses = new HashSet<>();
+    private final Set<Id> unlistedArchived = ConcurrentHashMap.newKeySet();
     private final AtomicInteger packsRead = new AtomicInteger();
     private final AtomicLong bytesRead = new AtomicLong();
     private final Map<Id, Snapshot> snapshots = Collections.synchronizedMap(new TreeMap<>());
@@ -91,6 +97,9 @@ public final class Checker {
         checkKeys();
         checkRecentFiles();
         records.forEach(stored -> checkRecord(scope, stored));
+        if (!records.isEmpty()) {
+            checkStatusFiles();
+        }
         MasterIndex index = IndexLoader.load(
                 isShareOfIndexIntact(scope) ? cached : files,
                 (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));
@@ -102,24 +111,54 @@ public final class Checker {
         // A lost index file leaves packs that the index lacks, which is a finding.
         boolean readsTrees = scope.isThorough()
                 || !findings.isEmpty()
+                || index.hasArchived()
                 || !snapshots.values().stream().allMatch(snapshot -> index.contains(Blob.tree(snapshot.tree())));
         if (readsTrees) {
             survey.read(snapshots.values().stream().map(Snapshot::tree).toList(), progress);
             // Reading a tree may have revealed a corrupt pack that was not selected.
             index.distrusted().stream()
-                    .filter(pack -> !read.includes(pack))
-                    .forEach(pack -> packs.checkPack(pack, index.blobs(pack)).ifPresent(this::addIfNew));
+                    .filter(pack -> !read.includes(pack) && !index.isArchived(pack))
+                    .forEach(pack -> readPack(index, pack).ifPresent(this::addIfNew));
         }
         List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
         return new CheckReport(
                 List.copyOf(findings),
                 affected,
+                archived(index, survey),
                 snapshots.size() + damagedSnapshots.size(),
                 survey.trees(),
                 index.packs().size(),
                 packsRead.get(),
                 bytesRead.get(),
                 Optional.empty());
+    }
+
+    private Optional<CheckFinding> readPack(MasterIndex index, Id pack) {
+        try {
+            return packs.checkPack(pack, index.blobs(pack));
+        } catch (Problem e) {
+            if (!DamageReason.isArchived(e)) {
+                throw e;
+            }
+            index.markArchived(pack);
+            unlistedArchived.add(pack);
+            return Optional.empty();
+        }
+    }
+
+    private ArchivedData archived(MasterIndex index, TreeChecker survey) {
+        if (!index.hasArchived()) {
+            return ArchivedData.NONE;
+        }
+        var archived = new HashMap<>(sizes);
+        archived.keySet().removeIf(pack -> !index.isArchived(pack));
+        var needing = new HashSet<Id>();
+        snapshots.forEach((id, snapshot) -> {
+            if (survey.totals(snapshot.tree()).hasArchived()) {
+                needing.add(id);
+            }
+        });
+        return new ArchivedData(archived, archiveClasses, unlistedArchived, needing);
     }
 
     private void addIfNew(CheckFinding finding) {
@@ -146,6 +185,7 @@ public final class Checker {
                 new BlobReader(trees, files.key(), index),
                 backend.connections(),
                 blob -> isReadable(index, blob),
+                blob -> index.hasArchived() && isArchived(index, blob),
                 (id, why) -> badTree(index, id, why));
     }
 
@@ -184,8 +224,6 @@ public final class Checker {
                 return;
             } catch (MalformedException e) {
                 damagedSnapshot(id, e.damage());
-            } catch (Problem e) {
-                damagedSnapshot(id, DamageReason.ofOrThrow(e));
             }
         });
     }
@@ -207,10 +245,30 @@ public final class Checker {
                 var _ = recent.read(name);
             } catch (MalformedException e) {
                 findings.add(new CheckFinding.DamagedFile(path, e.damage()));
-            } catch (Problem e) {
-                findings.add(new CheckFinding.DamagedFile(path, DamageReason.ofOrThrow(e)));
             }
         });
+    }
+
+    /** Readers take a document that they cannot read for an absent one, so nothing else reports it. */
+    private void checkStatusFiles() {
+        try {
+            backend.list(FileKind.STATUS, (name, _) -> checkStatusFile(Handle.of(FileKind.STATUS, name)));
+        } catch (Problem e) {
+            // Some servers and policies have only restic's directories.
+            if (e.isTransient()) {
+                throw e;
+            }
+        }
+    }
+
+    private void checkStatusFile(Handle handle) {
+        try {
+            var _ = backend.load(handle);
+        } catch (MissingFileException replacedMeanwhile) {
+            return;
+        } catch (Problem e) {
+            findings.add(new CheckFinding.DamagedFile(handle.path(), DamageReason.ofOrThrow(e)));
+        }
     }
 
     private void checkKeys() {
@@ -242,9 +300,12 @@ public final class Checker {
     }
 
     private void checkPacks(MasterIndex index, PackSelection read) {
-        Map<Id, Long> sizes = files.sizes(FileKind.PACK, index.packs());
+        sizes.putAll(files.sizes(FileKind.PACK, index.packs(), (pack, storageClass) -> {
+            index.markArchived(pack);
+            archiveClasses.add(storageClass);
+        }));
         long[] wanted = index.packs().stream()
-                .filter(pack -> sizes.containsKey(pack) && read.includes(pack))
+                .filter(pack -> sizes.containsKey(pack) && read.includes(pack) && !index.isArchived(pack))
                 .mapToLong(sizes::get)
                 .toArray();
         long allBytes = LongStream.of(wanted).sum();
@@ -253,8 +314,8 @@ public final class Checker {
             Long size = sizes.get(pack);
             if (size == null) {
                 note(pack, blobs.stream().map(PackedBlob::blob).toList(), new CheckFinding.MissingPack(pack));
-            } else if (read.includes(pack)) {
-                packs.checkPack(pack, blobs).ifPresent(finding -> note(pack, damaged(finding, blobs), finding));
+            } else if (read.includes(pack) && !index.isArchived(pack)) {
+                readPack(index, pack).ifPresent(finding -> note(pack, damaged(finding, blobs), finding));
                 progress.packs(packsRead.incrementAndGet(), wanted.length, bytesRead.addAndGet(size), allBytes);
             } else if (size != PackHeader.packLength(blobs)) {
                 List<Blob> damaged = packs.unreadableBlobs(pack, blobs);
@@ -284,11 +345,26 @@ public final class Checker {
     /** A blob is readable if one of its copies is. */
     private boolean isReadable(MasterIndex index, Blob blob) {
         var places = index.find(blob);
-        if (places.isEmpty()) {
+        if (places.isEmpty() && !isArchived(index, blob)) {
             findings.add(new CheckFinding.UnindexedBlob(blob));
             return false;
         }
-        return bad.isEmpty() || places.stream().anyMatch(place -> !bad.contains(new Place(place.pack(), blob)));
+        return bad.isEmpty()
+                || places.isEmpty()
+                || places.stream().anyMatch(place -> !bad.contains(new Place(place.pack(), blob)));
+    }
+
+    /** Whether only an archived pack can have an intact copy of a blob. */
+    private boolean isArchived(MasterIndex index, Blob blob) {
+        var places = index.find(blob);
+        if (places.isEmpty()) {
+            return index.unreadFile().filter(DamageReason::isArchived).isPresent();
+        }
+        List<Id> intact = places.stream()
+                .map(BlobLocation::pack)
+                .filter(pack -> !bad.contains(new Place(pack, blob)))
+                .toList();
+        return !intact.isEmpty() && intact.stream().allMatch(index::isArchived);
     }
 
     private void badTree(MasterIndex index, Id tree, LocalizedMessage why) {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the content of packs. */
@@ -38,6 +39,7 @@ public final class PackChecker {
      * Reads a complete pack and verifies its hash, its header and each blob.
      *
      * @param indexed its blobs according to the index, in order
+     * @throws Problem if it is archived, which is no finding
      */
     Optional<CheckFinding> checkPack(Id pack, List<PackedBlob> indexed) {
         Optional<CheckFinding> finding = readOnce(pack, indexed);
@@ -52,6 +54,9 @@ public final class PackChecker {
         } catch (MissingFileException e) {
             return Optional.of(new CheckFinding.MissingPack(pack));
         } catch (Problem e) {
+            if (DamageReason.isArchived(e)) {
+                throw e;
+            }
             return Optional.of(
                     new CheckFinding.DamagedPack(pack, DamageReason.ofOrThrow(e), unreadableBlobs(pack, indexed)));
         }
@@ -96,9 +101,16 @@ public final class PackChecker {
 
     /** Reads a complete pack, and returns the blobs that cannot be read from it. */
     public Set<Blob> lostBlobs(Id pack, List<PackedBlob> indexed) {
-        return checkPack(pack, indexed)
-                .map(finding -> Set.copyOf(Checker.damaged(finding, indexed)))
-                .orElse(Set.of());
+        try {
+            return checkPack(pack, indexed)
+                    .map(finding -> Set.copyOf(Checker.damaged(finding, indexed)))
+                    .orElse(Set.of());
+        } catch (Problem e) {
+            if (!DamageReason.isArchived(e)) {
+                throw e;
+            }
+            return indexed.stream().map(PackedBlob::blob).collect(Collectors.toSet());
+        }
     }
 
     /** Returns the unreadable blobs of a pack that is known to be corrupt. */

@@ -31,6 +31,7 @@ final class TreeChecker {
     private final BoundedTreeReader trees;
     private final int parallel;
     private final Predicate<Blob> readable;
+    private final Predicate<Blob> archived;
     private final BiConsumer<Id, LocalizedMessage> unreadable;
     private final Map<Id, Summary> summaries = new ConcurrentHashMap<>();
     private final Map<Id, Totals> totals = new HashMap<>();
@@ -39,13 +40,20 @@ final class TreeChecker {
      * Creates a checker.
      *
      * @param readable whether a data blob can be read
+     * @param archived whether a blob is intact only in an archive class
      * @param unreadable called for each unreadable tree
      */
-    TreeChecker(BlobReader blobs, int parallel, Predicate<Blob> readable, BiConsumer<Id, LocalizedMessage> unreadable) {
+    TreeChecker(
+            BlobReader blobs,
+            int parallel,
+            Predicate<Blob> readable,
+            Predicate<Blob> archived,
+            BiConsumer<Id, LocalizedMessage> unreadable) {
         this.blobs = blobs;
         this.trees = new BoundedTreeReader(blobs);
         this.parallel = parallel;
         this.readable = readable;
+        this.archived = archived;
         this.unreadable = unreadable;
     }
 
@@ -70,10 +78,19 @@ final class TreeChecker {
         try {
             trees.forEachNode(id, look);
         } catch (Problem e) {
-            unreadable.accept(id, DamageReason.ofOrThrow(e));
-            return new Summary(false, List.of(), 0, 0, 0);
+            boolean isArchived = DamageReason.isArchived(e);
+            if (!isArchived) {
+                unreadable.accept(id, DamageReason.ofOrThrow(e));
+            }
+            return new Summary(isArchived, List.of(), 0, 0, 0, isArchived);
         }
-        return new Summary(true, List.copyOf(look.subtrees), look.files, look.bytes, look.lost);
+        return new Summary(
+                true,
+                List.copyOf(look.subtrees),
+                look.files,
+                look.bytes,
+                look.lost,
+                look.hasArchived || archived.test(Blob.tree(id)));
     }
 
     private boolean isReadable(Node file) {
@@ -92,20 +109,22 @@ final class TreeChecker {
         }
         Summary summary = summaries.get(id);
         if (summary == null || !summary.readable()) {
-            return new Totals(0, 0, 0, 1);
+            return new Totals(0, 0, 0, 1, false);
         }
         long files = summary.files();
         long bytes = summary.bytes();
         long lost = summary.lost();
         long lostDirectories = 0;
+        boolean hasArchived = summary.hasArchived();
         for (Id subtree : summary.subtrees()) {
             Totals below = totals(subtree);
             files += below.files();
             bytes += below.bytes();
             lost += below.lostFiles();
             lostDirectories += below.lostDirectories();
+            hasArchived |= below.hasArchived();
         }
-        var sum = new Totals(files, bytes, lost, lostDirectories);
+        var sum = new Totals(files, bytes, lost, lostDirectories, hasArchived);
         totals.put(id, sum);
         return sum;
     }
@@ -146,6 +165,7 @@ final class TreeChecker {
         private long files;
         private long bytes;
         private long lost;
+        private boolean hasArchived;
 
         @Override
         public void accept(Node node) {
@@ -153,6 +173,7 @@ final class TreeChecker {
             if (node.type() != NodeType.FILE) {
                 return;
             }
+            hasArchived = hasArchived || node.content().stream().anyMatch(id -> archived.test(Blob.data(id)));
             if (isReadable(node)) {
                 files++;
                 bytes += node.size();
@@ -162,8 +183,9 @@ final class TreeChecker {
         }
     }
 
-    private record Summary(boolean readable, List<Id> subtrees, long files, long bytes, long lost) {}
+    private record Summary(
+            boolean readable, List<Id> subtrees, long files, long bytes, long lost, boolean hasArchived) {}
 
     /** File and byte counts of a tree and everything below it. */
-    record Totals(long files, long bytes, long lostFiles, long lostDirectories) {}
+    record Totals(long files, long bytes, long lostFiles, long lostDirectories, boolean hasArchived) {}
 }

@@ -34,7 +34,11 @@ final class PrunePlanner {
 
     PrunePlan plan() {
         Map<Id, Long> sizes = new HashMap<>();
-        backend.list(FileKind.PACK, (name, size) -> sizes.put(Id.parse(name), size));
+        backend.list(
+                FileKind.PACK,
+                Backend.Listing.of(
+                        (name, size) -> sizes.put(Id.parse(name), size),
+                        (name, _) -> index.markArchived(Id.parse(name))));
         var unlisted = new HashSet<>(sizes.keySet());
         var unused = new HashSet<Id>();
         var keep = new HashSet<Id>();
@@ -50,6 +54,10 @@ final class PrunePlanner {
             unlisted.remove(pack);
             if (needed.isEmpty()) {
                 unused.add(pack);
+                continue;
+            }
+            if (index.isArchived(pack)) {
+                keep.add(pack);
                 continue;
             }
             if (size != null && used.knownAsDamaged(pack)) {

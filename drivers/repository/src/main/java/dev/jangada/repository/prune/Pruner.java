@@ -11,6 +11,7 @@ import dev.jangada.repository.backend.TruncatedFileException;
 import dev.jangada.repository.check.PackChecker;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.documents.BulkDeletion;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
@@ -275,6 +276,11 @@ public final class Pruner {
                         RepositoryMessage.PRUNE_UNSOUND,
                         backend.location(),
                         "pack " + pack.brief());
+            } catch (Problem e) {
+                if (DamageReason.isReadFailure(e)) {
+                    index.distrust(pack);
+                }
+                throw e;
             }
             writer.add(packed.blob(), encrypted, packed.uncompressedLength());
         }

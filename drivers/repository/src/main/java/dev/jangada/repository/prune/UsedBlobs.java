@@ -87,7 +87,8 @@ final class UsedBlobs {
      */
     List<PackedBlob> neededFrom(Id pack, List<PackedBlob> all) {
         return all.stream()
-                .filter(packed -> isUsed(packed.blob()) && place(packed.blob()).equals(new BlobLocation(pack, packed)))
+                .filter(packed ->
+                        isUsed(packed.blob()) && places(packed.blob()).contains(new BlobLocation(pack, packed)))
                 .toList();
     }
 
@@ -95,17 +96,20 @@ final class UsedBlobs {
         return used.get(index.ordinal(blob));
     }
 
-    private BlobLocation place(Blob blob) {
+    private List<BlobLocation> places(Blob blob) {
         List<BlobLocation> places = index.find(blob);
         if (places.size() == 1) {
-            return places.getFirst();
+            return places;
         }
         // The other copies are deleted, so the chosen one must be intact, whatever is known about its pack.
-        List<BlobLocation> ranked = places.stream().sorted(bestFirst).toList();
-        return ranked.stream()
-                .filter(place -> !lostIn(place.pack()).contains(blob))
+        // If none can be read, all stay: one that is archived or on a failing disk may come back.
+        return places.stream()
+                .sorted(bestFirst)
+                .filter(place ->
+                        !index.isArchived(place.pack()) && !lostIn(place.pack()).contains(blob))
                 .findFirst()
-                .orElse(ranked.getFirst());
+                .map(List::of)
+                .orElse(places);
     }
 
     /** Whether a pack was known to be corrupt or missing before the prune. */

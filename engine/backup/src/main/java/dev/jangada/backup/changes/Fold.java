@@ -6,6 +6,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.time.Instant;
@@ -157,6 +158,10 @@ final class Fold {
         } else if (isFolded
                 && isStored(name.timeline(), name.span().after(), name.span().last(), Optional.empty())) {
             deletable.add(name);
+            if (DamageReason.isReadFailure(damage)) {
+                // Nothing is lost, but the disk may be failing.
+                warnings.add(damage);
+            }
         } else if (ignored.add(name.text()) && !before.ignored().contains(name.text())) {
             warnings.add(damage);
         }

@@ -6,6 +6,7 @@ import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.read.SnapshotTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,10 @@ final class VerifyContext {
 
     /** Adds a finding, up to the limit: in a badly damaged backup every file has one, and each takes kilobytes. */
     void add(Problem finding) {
+        if (DamageReason.isArchived(finding)) {
+            // A verdict would make an intact backup count as damaged.
+            throw finding;
+        }
         synchronized (findings) {
             if (findings.size() < Verification.MAX_FINDINGS) {
                 findings.add(finding);

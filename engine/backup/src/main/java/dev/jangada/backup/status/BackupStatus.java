@@ -10,6 +10,7 @@ import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.verify.ArchivedPacks;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.problem.ExitCode;
@@ -158,7 +159,10 @@ public record BackupStatus(
                 LockStatus.of(
                         repository,
                         all.stream().map(Backup::id).collect(Collectors.toSet()),
-                        openDamage.isPresent() || !failed.isEmpty() || !damaged.isEmpty() || !vanished.isEmpty()),
+                        openDamage.filter(why -> !ArchivedPacks.isAbout(why)).isPresent()
+                                || !failed.isEmpty()
+                                || !damaged.isEmpty()
+                                || !vanished.isEmpty()),
                 StoredLayers.of(repository, intact, isRecorderExpected, run, CopyState.all(evidence, snapshots)));
     }
 }

@@ -148,6 +148,7 @@ public enum FindingType {
     // Verification
     DAMAGE_FOUND(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "repository").of(Layer.VERIFICATION)),
+    DATA_ARCHIVED(degraded(BACKUPS).notifies(Topic.DAMAGE, "archived").of(Layer.VERIFICATION)),
     SNAPSHOTS_VANISHED(
             degraded(BACKUPS).incident().notifies(Topic.DAMAGE, "backups").of(Layer.VERIFICATION)),
     SNAPSHOTS_DAMAGED(

@@ -9,6 +9,7 @@ import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
+import dev.jangada.backup.verify.ArchivedPacks;
 import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
@@ -257,7 +258,8 @@ final class StatusEvaluator {
         // If the check of the volumes has found it, that has a finding already.
         backups.openDamage()
                 .filter(_ -> backups.volumes().filter(VolumeStatus::isDamaged).isEmpty())
-                .ifPresent(damage -> add(FindingType.DAMAGE_FOUND, damage));
+                .ifPresent(damage -> add(
+                        ArchivedPacks.isAbout(damage) ? FindingType.DATA_ARCHIVED : FindingType.DAMAGE_FOUND, damage));
         backups.holds().stream().filter(Hold::needsAttention).forEach(hold -> hold(hold, backups));
         backups.layers().manifest().stream()
                 .flatMap(manifest -> manifest.hostFiles().servers().stream())

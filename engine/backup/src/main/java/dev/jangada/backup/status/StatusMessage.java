@@ -174,6 +174,7 @@ enum StatusMessage implements Message {
     FILES_HIDDEN,
     OLD_VERSIONS,
     DAMAGE_FOUND,
+    DATA_ARCHIVED,
     COPY_FAILED,
     COPY_NOT_UPDATED,
     COPY_REASON,

@@ -23,6 +23,12 @@ public enum LossKind {
     VANISHED_VOLUME("vanished-volume", false),
     /** The backups of a volume that restic has rewritten. {@link VanishedSnapshots} reports it. */
     REWRITTEN_VOLUME("rewritten-volume", false),
+    /** A file that the storage cannot read. It is reported even if nothing is lost, because the disk may be failing. */
+    UNREADABLE("unreadable", false),
+    /** A backup that needs archived packs, itself or for its volumes. It is not damaged. */
+    ARCHIVED_BACKUP("archived-backup", true),
+    /** The archived packs of one of the two repositories; see {@link ArchivedPacks}. */
+    ARCHIVED_PACKS("archived-packs", false),
     /** Any other file or snapshot. */
     OTHER("other", false);
 

@@ -26,7 +26,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
     }
 
     /**
-     * The damage that a status reports in addition to {@link EvidenceIndex#isDamaged damaged backups}.
+     * The {@link #alarm} that a status reports in addition to {@link EvidenceIndex#isDamaged damaged backups}.
      *
      * @param snapshots the IDs of the snapshots in the outer repository
      */
@@ -34,7 +34,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
         return existing(snapshots)
                 .of(Optional.of(cluster))
                 .only(kind -> kind != LossKind.BACKUP)
-                .problem();
+                .alarm();
     }
 
     /** Reads the damage log. For an intact repository, that takes one listing. */
@@ -58,6 +58,13 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
                 loss.cluster().isEmpty() || cluster.map(loss.cluster()::equals).orElse(true));
     }
 
+    /** The losses of both. */
+    public OpenDamage and(OpenDamage other) {
+        var all = new HashSet<>(losses);
+        all.addAll(other.losses);
+        return new OpenDamage(all);
+    }
+
     /** The losses of some kinds. */
     public OpenDamage only(Predicate<LossKind> kinds) {
         return filter(loss -> kinds.test(LossKind.of(loss)));
@@ -78,30 +85,51 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
         return has(LossKind.DAMAGED_VOLUMES, backup.id()) || has(LossKind.MISSING_VOLUMES, backup.id());
     }
 
+    /** Whether a backup or its volume data cannot be read, because it is in an archive class. */
+    public boolean isArchived(Backup backup) {
+        return has(LossKind.ARCHIVED_BACKUP, backup.id());
+    }
+
+    /** What is in an archive class, and what to do; empty if nothing that is needed is. */
+    public Optional<Problem> archived() {
+        return ArchivedPacks.in(this).map(packs -> packs.problem(names(LossKind.ARCHIVED_BACKUP)));
+    }
+
+    /** What is damaged, or else what is archived. */
+    public Optional<Problem> alarm() {
+        return problem().or(this::archived);
+    }
+
     /** What is damaged, and what to do; empty if nothing is. */
     public Optional<Problem> problem() {
         return Stream.of(LossKind.values())
                 .filter(kind -> kind != LossKind.VANISHED_VOLUME && kind != LossKind.REWRITTEN_VOLUME)
+                .filter(kind -> kind != LossKind.ARCHIVED_BACKUP && kind != LossKind.ARCHIVED_PACKS)
                 .flatMap(kind -> describe(kind).stream())
                 .reduce((one, other) -> LocalizedMessage.of(VerifyMessage.LOSS_AND, one, other))
                 .map(all -> new Problem(ExitCode.CORRUPT, VerifyMessage.DAMAGE_FOUND, all));
     }
 
-    private Optional<LocalizedMessage> describe(LossKind kind) {
-        List<String> names = only(kind::equals).losses.stream()
+    private List<String> names(LossKind kind) {
+        return only(kind::equals).losses.stream()
                 .map(KnownDamage.Loss::name)
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    private Optional<LocalizedMessage> describe(LossKind kind) {
+        List<String> names = names(kind);
         Message message = switch (kind) {
-            case BACKUP -> VerifyMessage.LOST_BACKUPS;
+            case BACKUP, ARCHIVED_BACKUP -> VerifyMessage.LOST_BACKUPS;
             case CHANGES -> VerifyMessage.LOST_CHANGES;
             case AUDIT_RECORD -> VerifyMessage.LOST_AUDIT_RECORDS;
             case VOLUME_RUN -> VerifyMessage.LOST_VOLUME_RUNS;
             case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
             case DAMAGED_VOLUMES -> VerifyMessage.LOST_VOLUME_DATA;
             case MISSING_VOLUMES, VANISHED_VOLUME, REWRITTEN_VOLUME -> VerifyMessage.MISSING_VOLUME_DATA;
-            case OTHER -> VerifyMessage.LOST_FILES;
+            case UNREADABLE -> VerifyMessage.UNREADABLE_FILES;
+            case OTHER, ARCHIVED_PACKS -> VerifyMessage.LOST_FILES;
         };
         return names.isEmpty()
                 ? Optional.empty()

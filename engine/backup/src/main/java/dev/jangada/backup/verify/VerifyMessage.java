@@ -3,6 +3,8 @@ package dev.jangada.backup.verify;
 import dev.jangada.problem.Message;
 
 enum VerifyMessage implements Message {
+    UNREADABLE_FILES,
+    DATA_ARCHIVED,
     DAMAGE_FOUND,
     LOSS_AND,
     LOST_BACKUPS,

@@ -20,6 +20,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.ArrayList;
@@ -183,13 +184,21 @@ public final class VerifyBackup implements AutoCloseable {
     /**
      * Verifies the backup.
      *
-     * @throws Problem if the repository cannot be reached
+     * @throws Problem if the repository cannot be reached, or the backup is archived
      */
     public Result run(Request request, Listener listener) {
-        Verification verification = new Backups(repository)
-                .verify(backup, new VerifyOptions(cluster.workFolder(), cluster.clock(), listener::read));
-        var warnings = new ArrayList<Problem>();
         var check = new CheckRepository(cluster, repository);
+        Verification verification;
+        try {
+            verification = new Backups(repository)
+                    .verify(backup, new VerifyOptions(cluster.workFolder(), cluster.clock(), listener::read));
+        } catch (Problem problem) {
+            if (DamageReason.isArchived(problem) && request.storeEvidence()) {
+                check.reassess(Set.of(DamageLog.Scope.OUTER)).forEach(cluster.notices()::warn);
+            }
+            throw problem;
+        }
+        var warnings = new ArrayList<Problem>();
         if (request.storeEvidence()) {
             record(repository, verification, cluster.tool()).ifPresent(warnings::add);
         }
@@ -230,7 +239,11 @@ public final class VerifyBackup implements AutoCloseable {
             volumes = new Volumes(
                     Volumes.State.READ,
                     read.bytesRead(),
-                    missingInCluster(catalog).or(read::damage).or(() -> missing),
+                    missingInCluster(catalog)
+                            .or(read::damage)
+                            .or(() -> missing)
+                            .or(() ->
+                                    read.open().isArchived(backup) ? read.open().archived() : Optional.empty()),
                     affected(catalog.volumes(Optional.of(backup.cluster())).all(), read.open()));
         } else if (isNeeded) {
             volumes = unread(needs, missing);

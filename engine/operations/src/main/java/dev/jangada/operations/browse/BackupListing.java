@@ -182,6 +182,9 @@ public final class BackupListing {
         if (isDamaged || (hasVolumeRuns() && damage().affectsVolumesOf(backup))) {
             flaws.add(Flaw.VOLUMES_DAMAGED);
         }
+        if (catalog.repository().bucket().isPresent() && damage().isArchived(backup)) {
+            flaws.add(Flaw.ARCHIVED);
+        }
         return flaws;
     }
 

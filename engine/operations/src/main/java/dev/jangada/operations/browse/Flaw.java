@@ -11,6 +11,8 @@ public enum Flaw implements Coded {
     PART_MISSING("part-missing", BrowseMessage.FLAW_PART_MISSING),
     /** It has far fewer objects, or far less of a volume, than the last good backup before it. */
     SHRUNK("shrunk", BrowseMessage.FLAW_SHRUNK),
+    /** It or its volume data is in an archive class of the bucket. */
+    ARCHIVED("archived", BrowseMessage.FLAW_ARCHIVED),
     /** Its volume run did not store all volumes. */
     VOLUMES_FAILED("volumes-failed", BrowseMessage.FLAW_VOLUMES_FAILED),
     /** The newest verification of its volume data found damage. */
@@ -35,7 +37,7 @@ public enum Flaw implements Coded {
 
     /** Whether the backup did not have it when it was made. */
     public boolean isLaterDamage() {
-        return this == VOLUMES_DAMAGED || this == VOLUMES_MISSING || this == VOLUMES_UNKNOWN;
+        return this == ARCHIVED || this == VOLUMES_DAMAGED || this == VOLUMES_MISSING || this == VOLUMES_UNKNOWN;
     }
 
     /** A few words without a period. */

@@ -63,6 +63,7 @@ public final class CheckRepository {
      * @param volumes empty if there is no volume repository
      * @param volumeBackups to name the affected snapshots of the volume repository
      * @param vanished what is gone although Jangada has not removed it
+     * @param open all damage, and what could not be checked because it is archived
      * @param warnings those with {@link ExitCode#CORRUPT} are damage
      */
     public record Result(
@@ -71,7 +72,9 @@ public final class CheckRepository {
             VolumeCatalog volumeBackups,
             MissingVolumes missing,
             VanishedSnapshots vanished,
+            OpenDamage open,
             List<Problem> warnings) {
+
         /** Whether everything can be restored, even if damaged packs remain until the next prune. */
         public boolean isHealed() {
             return outer.report().isHealed()
@@ -81,6 +84,11 @@ public final class CheckRepository {
         }
 
         public boolean isIntact() {
+            return isUndamaged() && open.archived().isEmpty();
+        }
+
+        /** Whether nothing that could be checked is damaged or missing. */
+        public boolean isUndamaged() {
             return outer.report().isIntact()
                     && volumes.map(part -> part.report().isIntact()).orElse(true)
                     && missing.isEmpty()
@@ -106,12 +114,16 @@ public final class CheckRepository {
             return vanished.or(open::problem);
         }
 
+        /** What is damaged, or else what is archived. */
+        public Optional<Problem> alarm() {
+            return damage().or(open::archived);
+        }
+
         private Scrub and(Scrub other) {
-            var losses = new HashSet<>(open.losses());
-            losses.addAll(other.open.losses());
+
             return new Scrub(
                     bytesRead + other.bytesRead,
-                    new OpenDamage(losses),
+                    open.and(other.open),
                     Stream.concat(warnings.stream(), other.warnings.stream()).toList());
         }
     }
@@ -132,20 +144,20 @@ public final class CheckRepository {
      */
     public Result run(PackSelection packs, CheckProgress progress) {
         DamageRecorder recorder = recorder();
-        CheckReport outer =
-                recorder.checkOuter(CheckScope.structureAnd(packs), progress).report();
+        DamageRecorder.Outer found = recorder.checkOuter(CheckScope.structureAnd(packs), progress);
         DamageRecorder.Volumes volumes =
                 recorder.checkVolumes(CheckScope.structureAnd(packs), Optional.empty(), progress);
         boolean isAnyAffected =
                 volumes.report().filter(report -> !report.affected().isEmpty()).isPresent();
         return new Result(
-                new Part(repository.location(), outer),
+                new Part(repository.location(), found.report()),
                 volumes.report()
                         .map(report ->
                                 new Part(repository.nested().orElseThrow().location(), report)),
                 isAnyAffected ? new VolumeStore(repository).catalog(Optional.empty()) : VolumeCatalog.EMPTY,
                 volumes.missing(),
                 VanishedSnapshots.of(repository.location(), repository.record().losses(), volumes.damage()),
+                found.damage().and(volumes.damage()),
                 Stream.concat(volumes.problems().stream(), recorder.finish().stream())
                         .toList());
     }

@@ -77,7 +77,10 @@ final class DamageRecorder {
         CheckReport report =
                 repository.check(isLogLost ? CheckScope.structureAnd(PackSelection.all()) : scope, progress);
         report.lockProblem().ifPresent(warnings::add);
-        if (before.isEmpty() && !isLogLost && report.isIntact()) {
+        if (before.isEmpty()
+                && !isLogLost
+                && report.isIntact()
+                && report.archived().packs().isEmpty()) {
             return new Outer(report, new OpenDamage(Set.of()));
         }
         var catalog = RepositoryCatalog.of(repository);
@@ -101,7 +104,9 @@ final class DamageRecorder {
         for (Backup backup : catalog.backups(Optional.empty()).reversed()) {
             Optional<EvidenceEntry> last = evidence.damage(backup);
             boolean isDamaged = damage.has(LossKind.BACKUP, backup.id());
-            if (isDamaged != last.filter(entry -> !entry.good()).isPresent()) {
+            // What is archived was not read, so it is not known to be healed.
+            if (isDamaged != last.filter(entry -> !entry.good()).isPresent()
+                    && (isDamaged || !damage.isArchived(backup))) {
                 Instant at = last.map(entry -> entry.begun().plusMillis(1))
                         .filter(begun::isBefore)
                         .orElse(begun);
@@ -155,7 +160,7 @@ final class DamageRecorder {
         store(before, found);
         store(() -> newest.forEach((name, backup) -> {
             Optional<Problem> problem = damage.of(Optional.of(name)).problem();
-            boolean isAsked = read.filter(backup::equals).isPresent();
+            boolean isAsked = read.filter(backup::equals).isPresent() && !damage.isArchived(backup);
             boolean isNews = failed.containsKey(name)
                     ? problem.isEmpty()
                     : problem.isPresent() && !catalog.runs(Optional.of(name)).isEmpty();

@@ -3,15 +3,18 @@ package dev.jangada.operations.maintenance;
 import dev.jangada.backup.changes.ChangeLogCopy;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.ArchivedPacks;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.operations.catalog.DataKind;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.check.AffectedSnapshot;
 import dev.jangada.repository.check.CheckFinding;
 import dev.jangada.repository.check.CheckReport;
+import dev.jangada.repository.damage.DamageMessage;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.KnownDamage;
 import dev.jangada.repository.format.Snapshot;
@@ -42,7 +45,15 @@ final class Losses {
                         .orElseGet(() -> other(snapshot, "")));
             }
         }
+        catalog.backups(Optional.empty()).stream()
+                .filter(backup -> report.archived().snapshots().contains(backup.id()))
+                .forEach(backup -> losses.add(archived(backup)));
         return new KnownDamage(report.damagedPacks(), losses);
+    }
+
+    private static KnownDamage.Loss archived(Backup backup) {
+        return LossKind.ARCHIVED_BACKUP.loss(
+                backup.id(), backup.cluster(), backup.id().brief());
     }
 
     private static Optional<KnownDamage.Loss> as(DataKind kind, AffectedSnapshot affected, RepositoryCatalog catalog) {
@@ -92,7 +103,13 @@ final class Losses {
                         volume.id(), volume.origin().cluster(), volume.name().toString()));
             }
         }
+        Set<Id> archived = report.map(found -> found.archived().snapshots()).orElse(Set.of());
         for (Backup backup : catalog.backups(Optional.empty())) {
+            if (!archived.isEmpty()
+                    && catalog.point(backup).needs().volumes().stream()
+                            .anyMatch(volume -> archived.contains(volume.id()))) {
+                losses.add(archived(backup));
+            }
             if (missing.backups().contains(backup.id())) {
                 losses.add(LossKind.MISSING_VOLUMES.loss(
                         backup.id(), backup.cluster(), backup.id().brief()));
@@ -111,12 +128,23 @@ final class Losses {
         return LossKind.OTHER.loss(path, "", path);
     }
 
+    private static boolean isUnreadable(LocalizedMessage why) {
+        return why.message() == DamageMessage.NOT_GIVEN;
+    }
+
     private static Set<KnownDamage.Loss> files(CheckReport report, String directory) {
         var losses = new HashSet<KnownDamage.Loss>();
+        ArchivedPacks.loss(report.archived(), directory).ifPresent(losses::add);
         for (CheckFinding finding : report.findings()) {
+            if (finding instanceof CheckFinding.DamagedPack pack && isUnreadable(pack.why())) {
+                String path = directory
+                        + Handle.of(FileKind.PACK, pack.pack().toString()).path();
+                losses.add(LossKind.UNREADABLE.loss(path, "", path));
+            }
             if (finding instanceof CheckFinding.DamagedFile file) {
                 String path = file.path();
-                LossKind kind = path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : LossKind.OTHER;
+                LossKind other = isUnreadable(file.why()) ? LossKind.UNREADABLE : LossKind.OTHER;
+                LossKind kind = path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : other;
                 losses.add(kind.loss(directory + path, "", directory + path));
             }
         }

@@ -25,8 +25,10 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -128,11 +130,13 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
             return showing(Stream.of(Layer.OBJECT_LOCK.code()));
         }
         if (type == FindingType.REPOSITORY_UNREADABLE) {
-            Set<String> error = status.backups()
-                    .flatMap(BackupStatus::unreadable)
-                    .map(why -> Set.of(error(why.in(locale))))
-                    .orElse(Set.of());
-            return new Causes(error, error, "");
+            Optional<Problem> cause = status.backups().flatMap(BackupStatus::unreadable);
+            Set<String> error = cause.map(why -> Set.of(error(why.in(locale)))).orElse(Set.of());
+            var shows = new HashSet<>(error);
+            if (cause.filter(why -> why.exitCode() == ExitCode.CORRUPT).isPresent()) {
+                shows.add(DAMAGE);
+            }
+            return new Causes(shows, error, "");
         }
         // If the last attempt has stored nothing, its failures explain the age.
         if (type == FindingType.VOLUME_GAPS
