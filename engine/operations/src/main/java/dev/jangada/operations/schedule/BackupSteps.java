@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,9 @@ final class BackupSteps implements PartSteps {
     /** The timeout for reading certificate expiry and etcd's free quota, for metrics. */
     private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(1);
 
+    /** Each verification can find further damaged packs. */
+    private static final int MAX_BACKUPS = 3;
+
     private final Cluster cluster;
     private final String name;
     private final Optional<Scope> systemd;
@@ -74,6 +78,7 @@ final class BackupSteps implements PartSteps {
 
     private boolean isKillReported;
     private Optional<Problem> paused = Optional.empty();
+    private final Set<Id> made = new HashSet<>();
     private @Nullable Backup newBackup;
 
     /** @param systemd the instance that started the run; the system's is asked to mount a missing repository disk */
@@ -110,7 +115,7 @@ final class BackupSteps implements PartSteps {
         return ProtectStep.after(
                 List.of(
                         new Work(Step.CREATE, Due.ALWAYS, () -> create(retries)),
-                        new Work(Step.VERIFY, schedule.verify()::isDue, unlessPaused(this::verify)),
+                        new Work(Step.VERIFY, schedule.verify()::isDue, unlessPaused(() -> verifyOrReplace(retries))),
                         new Work(
                                 Step.FORGET,
                                 new UnlessAppendOnly(forget, repository),
@@ -236,6 +241,7 @@ final class BackupSteps implements PartSteps {
                 }
             });
             newBackup = created.backup();
+            made.add(newBackup.id());
             BackupManifest manifest = created.manifest();
 
             Optional<Problem> incomplete = manifest.complete()
@@ -266,6 +272,22 @@ final class BackupSteps implements PartSteps {
         }
     }
 
+    /** A new backup shares the damage of old packs until a verification has found it. The next one stores that data again, and must not wait a day. */
+    private Done verifyOrReplace(StepRetries retries) {
+        for (int backups = 1; ; backups++) {
+            try {
+                return verify();
+            } catch (Problem problem) {
+                if (problem.exitCode() != ExitCode.CORRUPT || newBackup == null || backups == MAX_BACKUPS) {
+                    throw problem;
+                }
+                listener.accept(LocalizedMessage.of(
+                        PartMessage.BACKUP_REPEATED, newBackup.id().brief()));
+                create(retries).warnings().forEach(cluster.notices()::warn);
+            }
+        }
+    }
+
     private Done verify() {
         var warnings = new ArrayList<Problem>();
         Backup backup = newBackup == null
@@ -275,7 +297,7 @@ final class BackupSteps implements PartSteps {
         try (VerifyBackup verify = VerifyBackup.plan(cluster, repository.get(), backup)) {
             result = verify.run(VerifyBackup.Request.SCHEDULED, VerifyBackup.Listener.NONE);
         } catch (Problem problem) {
-            // A damaged index ends a verification before it has a result to record.
+            // A damaged snapshot file ends a verification before it has a result to record.
             if (problem.exitCode() == ExitCode.CORRUPT) {
                 new CheckRepository(cluster, repository.get())
                         .reassess(Set.of(DamageLog.Scope.OUTER))
@@ -304,7 +326,7 @@ final class BackupSteps implements PartSteps {
                         verification.bytes(),
                         "sampledBytes",
                         scrub.bytesRead()),
-                scrub.damage(),
+                scrub.alarm(),
                 warnings);
     }
 
@@ -322,7 +344,7 @@ final class BackupSteps implements PartSteps {
     }
 
     private Done forgetNow(RetentionPolicy policy) {
-        Set<Id> made = newBackup == null ? Set.of() : Set.of(newBackup.id());
+
         ForgetBackups.Result result = ForgetBackups.plan(
                         cluster.withName(Optional.of(name)),
                         repository.get(),

@@ -13,6 +13,8 @@ import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.access.CopyAdvice;
@@ -44,6 +46,8 @@ import java.util.stream.Stream;
 /** The part of a scheduled run that updates one copy, reads a share of it, and applies its retention rules. No copy depends on another. */
 final class CopySteps implements PartSteps {
 
+    private static final int MAX_REPEATED_UPDATES = 2;
+
     private final Cluster cluster;
     private final Cluster ofCopy;
     private final String name;
@@ -52,6 +56,8 @@ final class CopySteps implements PartSteps {
     private final Supplier<Repository> source;
     private final SharedRepository repository;
     private final boolean isPaused;
+
+    private int repeatedUpdates;
 
     /**
      * @param source provides the open first repository, which the caller closes
@@ -98,10 +104,17 @@ final class CopySteps implements PartSteps {
         CopyTarget target = target(() -> retries.until(repository::get));
         return ProtectStep.after(
                 List.of(
-                        new Work(Step.COPY, Due.ALWAYS, () -> copy(target)),
-                        new CopyVerification(repository, name, copy.verify()).work(),
-                        new Work(Step.FORGET, new UnlessAppendOnly(schedule.forget()::isDue, repository), this::forget),
-                        new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, repository), this::prune)),
+                        new Work(Step.COPY, Due.ALWAYS, healing(target, () -> copy(target))),
+                        new CopyVerification(repository, name, copy.verify(), found -> heal(target, Optional.of(found)))
+                                .work(),
+                        new Work(
+                                Step.FORGET,
+                                new UnlessAppendOnly(schedule.forget()::isDue, repository),
+                                healing(target, this::forget)),
+                        new Work(
+                                Step.PRUNE,
+                                new UnlessAppendOnly(schedule.prune()::isDue, repository),
+                                healing(target, this::prune))),
                 repository);
     }
 
@@ -183,6 +196,52 @@ final class CopySteps implements PartSteps {
                         result.numbers().getOrDefault("storedBytes", 0L)),
                 result.skipped().stream().findFirst(),
                 result.warnings());
+    }
+
+    /** Any step can come across damage, whether or not it fails. */
+    private Supplier<Done> healing(CopyTarget target, Supplier<Done> step) {
+        return () -> {
+            Done done;
+            try {
+                done = step.get();
+            } catch (Problem problem) {
+                if (problem.exitCode() == ExitCode.CORRUPT) {
+                    heal(target, Optional.empty());
+                }
+                throw problem;
+            }
+            heal(target, Optional.empty());
+            return done;
+        };
+    }
+
+    /**
+     * Updates the copy again if its newest backup shares damage that was found only now. The update stores that data again.
+     *
+     * @param found empty to read the damage log
+     * @return whether it has
+     */
+    private boolean heal(CopyTarget target, Optional<OpenDamage> found) {
+        if (repeatedUpdates == MAX_REPEATED_UPDATES) {
+            return false;
+        }
+        try {
+            OpenDamage damage = found.orElseGet(() -> OpenDamage.read(repository.get()));
+            if (damage.problem().isEmpty()) {
+                return false;
+            }
+            boolean isAffected = Backup.latest(new Backups(repository.get()).list(Optional.of(name)))
+                    .filter(newest -> damage.has(LossKind.BACKUP, newest.id()) || damage.affectsVolumesOf(newest))
+                    .isPresent();
+            if (isAffected) {
+                repeatedUpdates++;
+                copy(target).warnings().forEach(cluster.notices()::warn);
+            }
+            return isAffected;
+        } catch (Problem problem) {
+            cluster.notices().warn(problem);
+            return false;
+        }
     }
 
     private Done forget() {

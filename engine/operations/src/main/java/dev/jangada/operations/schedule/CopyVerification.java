@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * The step that reads the next share of a copy. While damage is known, it also runs when no share is due, and only reports that. Damage makes
@@ -37,10 +37,15 @@ final class CopyVerification implements Due {
     private final SharedRepository repository;
     private final Cluster cluster;
     private final Cadence cadence;
+    private final Predicate<OpenDamage> heal;
     private boolean isShareDue;
 
-    /** @param name the name that the cluster's backups have */
-    CopyVerification(SharedRepository repository, String name, Cadence cadence) {
+    /**
+     * @param name the name that the cluster's backups have
+     * @param heal receives the damage that was found, and returns whether it has stored data again
+     */
+    CopyVerification(SharedRepository repository, String name, Cadence cadence, Predicate<OpenDamage> heal) {
+        this.heal = heal;
         this.repository = repository;
         this.cluster = repository.cluster().withName(Optional.of(name));
         this.cadence = cadence;
@@ -70,13 +75,13 @@ final class CopyVerification implements Due {
             return isShareDue ? readShare() : new Done(Map.of(), knownDamage(), List.of());
         } catch (Problem problem) {
             if (problem.exitCode() == ExitCode.CORRUPT) {
-                // A damaged index ends a check before it has a result to record.
+                // Some damage ends a check before it has a result to record.
                 return new Done(Map.of(), Optional.of(problem), check().reassess(Set.of(DamageLog.Scope.values())));
             }
             if (!BackendErrors.isPermissionDenied(problem)) {
                 throw problem;
             }
-            // An archive, or credentials that may only upload data.
+            // Credentials may be allowed only to upload data.
             return knownDamage()
                     .map(damage -> new Done(Map.of(), Optional.of(damage), List.of()))
                     .orElseGet(() ->
@@ -85,21 +90,30 @@ final class CopyVerification implements Due {
     }
 
     private Done readShare() {
+
+        List<Scrub> shares = scrub();
+        long bytes = shares.stream().mapToLong(Scrub::bytesRead).sum();
+        if (heal.test(open(shares))) {
+            shares = scrub();
+        }
+        return new Done(
+                Map.of("sampledBytes", bytes),
+                open(shares).alarm(),
+                shares.stream().flatMap(share -> share.warnings().stream()).toList());
+    }
+
+    private static OpenDamage open(List<Scrub> shares) {
+        return shares.stream().map(Scrub::open).reduce(OpenDamage::and).orElseThrow();
+    }
+
+    private List<Scrub> scrub() {
         var shares = new ArrayList<Scrub>();
         // Without volumes.enabled, as on a machine that only pulls, scrub() reads the volume data too.
         if (cluster.settings().volumes().enabled() && repository.get().nested().isPresent()) {
             shares.add(check().scrubVolumes());
         }
         shares.add(check().scrub());
-        return new Done(
-                Map.of(
-                        "sampledBytes",
-                        shares.stream().mapToLong(Scrub::bytesRead).sum()),
-                new OpenDamage(shares.stream()
-                                .flatMap(share -> share.open().losses().stream())
-                                .collect(Collectors.toSet()))
-                        .problem(),
-                shares.stream().flatMap(share -> share.warnings().stream()).toList());
+        return shares;
     }
 
     private CheckRepository check() {
@@ -120,6 +134,7 @@ final class CopyVerification implements Due {
                 .filter(evidence::isDamaged)
                 .forEach(backup -> losses.add(LossKind.BACKUP.loss(
                         backup.id(), backup.cluster(), backup.id().brief())));
-        return new OpenDamage(losses).problem();
+        // A copy that is never read may be an archive on purpose.
+        return isSetUp() ? new OpenDamage(losses).alarm() : new OpenDamage(losses).problem();
     }
 }

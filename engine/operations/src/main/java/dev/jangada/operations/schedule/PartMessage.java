@@ -4,6 +4,8 @@ import dev.jangada.problem.Message;
 
 /** The messages of the parts of a scheduled run. */
 enum PartMessage implements Message {
+    VOLUMES_REPEATED,
+    BACKUP_REPEATED,
     STATE_DIRECTORY,
     STATUS_FILE_IGNORED,
     INCOMPLETE_BACKUP,

@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The volume backups of a scheduled run, and the upkeep of their repository. They can take longer than the interval between runs, so they
@@ -91,7 +92,7 @@ final class VolumeSteps implements PartSteps {
     @Override
     public List<Work> works(StepRetries retries) {
         var works = new ArrayList<>(List.of(new Work(Step.CREATE, Due.ALWAYS, () -> create(retries))));
-        works.addAll(new VolumeUpkeep(cluster, name, repository).works());
+        works.addAll(new VolumeUpkeep(cluster, name, repository, () -> backup(_ -> {}), () -> create(retries)).works());
         return ProtectStep.after(works, repository);
     }
 
@@ -106,9 +107,13 @@ final class VolumeSteps implements PartSteps {
         report.check(ScheduledRun.Part.VOLUMES, repository::get);
     }
 
+    private Backup backup(Consumer<Problem> warn) {
+        return new Backups(repository.get()).find(backupId, Optional.of(name), warn);
+    }
+
     private Done create(StepRetries retries) {
         List<Problem> warnings = Collections.synchronizedList(new ArrayList<>());
-        Backup backup = new Backups(repository.get()).find(backupId, Optional.of(name), warnings::add);
+        Backup backup = backup(warnings::add);
         var listener = new VolumeListener() {
             @Override
             public void progress(VolumeName volume, long doneBytes, long totalBytes) {

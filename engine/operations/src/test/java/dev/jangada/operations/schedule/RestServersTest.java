@@ -2,6 +2,7 @@ package dev.jangada.operations.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.jangada.backup.changes.ChangeFilter;
@@ -69,7 +70,13 @@ class RestServersTest {
             try (SharedRepository repository = steps.repository()) {
                 List<Work> removals = Stream.concat(
                                 steps.works(new StepRetries(_ -> {}, Duration.ZERO)).stream(),
-                                new VolumeUpkeep(cluster, StoredNights.CLUSTER, repository).works().stream())
+                                new VolumeUpkeep(
+                                                cluster,
+                                                StoredNights.CLUSTER,
+                                                repository,
+                                                () -> fail("nothing is damaged"),
+                                                () -> fail("nothing is damaged"))
+                                        .works().stream())
                         .filter(work -> work.step() == Step.FORGET || work.step() == Step.PRUNE)
                         .toList();
                 RunStatus status = new StepRunner(

@@ -156,7 +156,7 @@ class RunPartsTest {
             });
 
             try (repository) {
-                Work verify = new CopyVerification(repository, StoredNights.CLUSTER, Cadence.ALWAYS).work();
+                Work verify = new CopyVerification(repository, StoredNights.CLUSTER, Cadence.ALWAYS, _ -> false).work();
                 RunStatus status = new StepRunner(
                                 StoredNights.CLUSTER,
                                 "test",
