@@ -101,6 +101,16 @@ record FakeBackend(
     }
 
     private byte[] read(FakeDisk.File file, int offset, int length) {
+        String name = directory + file.handle.path();
+        if (isJangada) {
+            disk.loaded.add(name);
+        }
+        if (disk.isUnreadable(name)) {
+            throw new Problem(ExitCode.FAILED, RepositoryMessage.CANNOT_READ, name, "Input/output error");
+        }
+        if (disk.isArchived(name)) {
+            throw new Problem(ExitCode.CORRUPT, RepositoryMessage.FILE_ARCHIVED, file.handle, location());
+        }
         if (offset + length > file.bytes.length) {
             throw new TruncatedFileException(file.handle, offset + length, file.bytes.length);
         }
@@ -122,7 +132,12 @@ record FakeBackend(
 
     @Override
     public void list(FileKind kind, Listing listing) {
-        listed(kind, "list").forEach(file -> listing.file(file.handle.name(), file.bytes.length));
+        for (FakeDisk.File file : listed(kind, "list")) {
+            listing.file(file.handle.name(), file.bytes.length);
+            if (disk.isArchived(directory + file.handle.path())) {
+                listing.archived(file.handle.name(), "GLACIER");
+            }
+        }
     }
 
     @Override

@@ -5,11 +5,13 @@ import dev.jangada.repository.backend.Handle;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The files of a repository in memory, by their paths. It knows when each was last read, and can lose and damage them. */
@@ -47,6 +49,15 @@ final class FakeDisk {
     /** In the order of writing, which depends on the seed and not on random names. */
     private final Map<String, File> files = new LinkedHashMap<>();
 
+    /** The paths at which every read fails, as on a bad sector, even if the file is replaced. */
+    private final Set<String> unreadable = new HashSet<>();
+
+    /** The packs that a lifecycle rule has moved to an archive class. */
+    private final Set<String> archived = new HashSet<>();
+
+    /** The paths from which Jangada has read. */
+    final Set<String> loaded = ConcurrentHashMap.newKeySet();
+
     /** Whether the storage refuses to delete anything but locks. */
     volatile boolean isAppendOnly;
     /** Keeps the old versions, if this is a bucket. */
@@ -64,6 +75,8 @@ final class FakeDisk {
     synchronized FakeDisk copy() {
         var copy = new FakeDisk(path, hasOwnClock);
         copy.files.putAll(files);
+        copy.unreadable.addAll(unreadable);
+        copy.archived.addAll(archived);
         return copy;
     }
 
@@ -120,6 +133,30 @@ final class FakeDisk {
         byte[] bytes = find(name).orElseThrow().bytes;
         bytes[position % bytes.length] ^= 1;
         losses++;
+    }
+
+    synchronized void failReadsOf(String name) {
+        unreadable.add(name);
+        losses++;
+    }
+
+    synchronized void archive(String name) {
+        archived.add(name);
+        losses++;
+    }
+
+    /** As after the user has replaced the disk, or restored the archived objects. */
+    synchronized void makeReadable() {
+        unreadable.clear();
+        archived.clear();
+    }
+
+    synchronized boolean isUnreadable(String name) {
+        return unreadable.contains(name);
+    }
+
+    synchronized boolean isArchived(String name) {
+        return archived.contains(name);
     }
 
     static boolean isVolumeData(String name) {

@@ -174,6 +174,30 @@ enum Fault {
             return damaged(life);
         }
     },
+    /** Every read of one file fails for good, as on a bad sector. */
+    UNREADABLE_FILE {
+        @Override
+        Repair begin(Simulation life) {
+            life.machine.disk.failReadsOf(anyFile(life));
+            return damaged(life);
+        }
+    },
+    /** A lifecycle rule moves some or all packs to an archive class, until the user restores them. */
+    ARCHIVED_PACKS {
+        @Override
+        Repair begin(Simulation life) {
+            FakeDisk disk = life.machine.disk;
+            boolean areAll = life.oneIn(2);
+            life.note("archive", areAll ? "all packs" : "some packs");
+            disk.files().forEach((name, file) -> {
+                if (file.handle.kind() == FileKind.PACK && (areAll || life.oneIn(2))) {
+                    disk.archive(name);
+                }
+            });
+            var _ = damaged(life);
+            return _ -> disk.makeReadable();
+        }
+    },
     /** Their data stays, so nothing may be lost in the end. */
     VANISHED_SNAPSHOTS {
         @Override
@@ -303,6 +327,8 @@ enum Fault {
         return this == LOST_VOLUMES
                 || this == LOST_FILE
                 || this == DAMAGED_FILE
+                || this == UNREADABLE_FILE
+                || this == ARCHIVED_PACKS
                 || this == DAMAGED_SNAPSHOTS
                 || this == VANISHED_SNAPSHOTS
                 || this == SET_BACK;
@@ -327,9 +353,7 @@ enum Fault {
             return false;
         }
         // Only a backup shows what is wrong with its sources.
-        return this == FULL_DISK
-                || this == DEAD_RECORDER
-                || !(life.faults.contains(FULL_DISK) || life.model.isIndexDamaged);
+        return this == FULL_DISK || this == DEAD_RECORDER || !life.faults.contains(FULL_DISK);
     }
 
     /** Its forget records what killed processes have stored. */

@@ -1,6 +1,7 @@
 package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Window;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -69,7 +71,6 @@ final class Model {
     LastGoodCopies lastGood = new LastGoodCopies();
     Damage damage = Damage.NONE;
     boolean isRecorderOn;
-    boolean isIndexDamaged;
 
     /** The backups that the user is removing. */
     final Set<Id> named = new HashSet<>();
@@ -89,7 +90,6 @@ final class Model {
     private final Machine machine;
     private final Random random;
     private final RetentionBounds bounds;
-    private List<Window> lastWindows = List.of();
 
     Model(Machine machine, Random random) {
         this.machine = machine;
@@ -120,7 +120,7 @@ final class Model {
     void check(Truth now, Effect effect, Optional<Point> moment) {
         try (Restorer restorer = first.open(machine)) {
             List<Backup> listed = restorer.backups();
-            List<Window> windows = windows(restorer);
+            List<Window> windows = restorer.log().windows();
             volumeTruth.add(restorer.volumes(), now);
             listed.stream()
                     .map(Backup::original)
@@ -136,8 +136,8 @@ final class Model {
             checkRemovals(listed, windows, now, effect);
             // New data may inherit damage only until that is known. What it restores from earlier backups may be
             // damaged for longer.
-            Predicate<Promise> mayBeDamaged = promise -> effect == Effect.DAMAGES
-                    || ((damage == Damage.UNNOTICED || isIndexDamaged) && added.contains(promise));
+            Predicate<Promise> mayBeDamaged =
+                    promise -> effect == Effect.DAMAGES || (damage == Damage.UNNOTICED && added.contains(promise));
             List<Promise> lost = first.restoreAll(restorer, listed, windows, mayBeDamaged, random);
             if (!lost.isEmpty()) {
                 checkVerificationFails(listed, lost);
@@ -147,19 +147,20 @@ final class Model {
         }
     }
 
-    /** With a damaged index, nothing can be read until a repair, not even what a machine with a cache has stored since. The moments are then damaged, not removed. */
-    private List<Window> windows(Restorer restorer) {
-        try {
-            if (damage != Damage.NONE) {
-                var _ = restorer.repository.reloadIndex();
-            }
-            lastWindows = restorer.log().windows();
-            isIndexDamaged = false;
-        } catch (Problem problem) {
-            isIndexDamaged = true;
-            assertThat(damage).as("guarantee 1: %s", problem.in(Locale.ENGLISH)).isNotEqualTo(Damage.NONE);
+    /** Checks the seventh guarantee: a run has made a backup that can be restored. Its volumes may still share damage that nothing has read. */
+    void checkBackupSince(Instant start) {
+        try (Restorer restorer = first.open(machine)) {
+            Backup newest = restorer.backups().stream()
+                    .max(Comparator.comparing(first::madeAt).thenComparing(Backup::time))
+                    .orElseThrow();
+            assertThat(first.madeAt(newest)).as("guarantee 7: a backup is made").isAfter(start);
+            assertThatCode(() -> restorer.compare(
+                            newest,
+                            Objects.requireNonNull(first.backups.get(newest.original()))
+                                    .truth()))
+                    .as("guarantee 7: the new backup can be restored")
+                    .doesNotThrowAnyException();
         }
-        return lastWindows;
     }
 
     private Promise addBackup(Restorer restorer, Backup backup, Truth now, Effect effect) {

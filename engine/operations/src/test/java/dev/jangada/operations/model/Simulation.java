@@ -12,6 +12,7 @@ import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -179,6 +180,7 @@ final class Simulation implements AutoCloseable {
     private void scheduledRun() {
         machine.monitor.takePings();
         machine.monitor.takeResolutions();
+        Instant start = time.now();
         Optional<ScheduledRun.Result> run = attempt("schedule run", Commands::scheduleRun);
         assertThat(run.isPresent() || machine.wasKilled())
                 .as("a scheduled run reports its failures in its result")
@@ -196,6 +198,9 @@ final class Simulation implements AutoCloseable {
                     .as("guarantee 4: no success ping from a run that is killed")
                     .noneMatch(FakeMonitor.Ping::isSuccess);
             return;
+        }
+        if (faults.stream().anyMatch(Fault::destroysFiles)) {
+            model.checkBackupSince(start);
         }
         faults.stream().filter(fault -> fault.mustBeHeard(this)).forEach(heard::add);
         heard.removeIf(fault -> !fault.mustBeHeard(this));
