@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -120,6 +119,11 @@ final class DatabasesTest {
     /** Waits, because a PVC that disappears during the next backup would be a gap. */
     private void delete(String namespace) {
         lab.kubectl("delete", "statefulsets,pvc", "--all", "-n", namespace);
+    }
+
+    private String sql(String namespace, String statements) {
+        return lab.exec(
+                namespace, "mariadb-0", "MYSQL_PWD=$(cat /secret/password) mariadb -u root -Ne '" + statements + "'");
     }
 
     private JsonNode status() {
@@ -262,10 +266,7 @@ final class DatabasesTest {
             assertThat(bank.check(lab, "loaded")).isGreaterThan(before);
         }
         // The client ends while most of the dump is still on its way.
-        lab.exec(
-                "loaded",
-                "mariadb-0",
-                "MYSQL_PWD=$(cat /secret/password) mariadb -u root -e 'SET GLOBAL max_allowed_packet = 16384'");
+        sql("loaded", "SET GLOBAL tx_read_only = 1");
         CliResult failed = backups.run("volumes", "load", "bank/mariadb-0.pod", "-n", "loaded", "--yes");
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err()).containsIgnoringWhitespaces("may be incomplete", "ERROR");
@@ -379,9 +380,7 @@ final class DatabasesTest {
     @Test
     @Order(7)
     void aDumpProtectsOnlyWhatItHas() throws IOException {
-        Consumer<String> sql = statement ->
-                lab.exec(BANK, "mariadb-0", "MYSQL_PWD=$(cat /secret/password) mariadb -u root -e '" + statement + "'");
-        sql.accept("CREATE TABLE bank.notes (text text) ENGINE=MyISAM");
+        sql(BANK, "CREATE TABLE bank.notes (text text) ENGINE=MyISAM");
         lab.exec(
                 BANK,
                 "mariadb-0",
@@ -399,9 +398,9 @@ final class DatabasesTest {
         assertThat(stored.toString()).contains("may be from different times", "jangada.dev/pause");
 
         // The client of the transfers is root, which may write to a replica.
-        sql.accept("SET GLOBAL read_only = 1");
+        sql(BANK, "SET GLOBAL read_only = 1");
         CliResult refused = backups.run("volumes", "load", "bank/mariadb-0.pod", "--yes");
-        sql.accept("SET GLOBAL read_only = 0");
+        sql(BANK, "SET GLOBAL read_only = 0");
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.err()).containsIgnoringWhitespaces("This server is read-only");
     }
@@ -441,5 +440,40 @@ final class DatabasesTest {
         lab.deleteNamespace("two");
         assertThat(stored).containsOnlyKeys("a", "b", "two.pod");
         assertThat(field(stored, "unprotected")).containsExactlyInAnyOrder("true", "false", "false");
+    }
+
+    /** The server and its client accept 16 MiB by default, and mariadb-dump 24 MiB. A dump doubles binary values. */
+    @Test
+    @Order(10)
+    void aRowThatIsLargerThanAPacketIsDumpedAndLoaded() throws IOException {
+        Bank.MARIADB.create(lab, "scans");
+        Bank.MARIADB.startTransfers(lab, "scans");
+        sql("scans", """
+                CREATE DATABASE archive; USE archive; CREATE TABLE scans (id INT PRIMARY KEY, front LONGBLOB, back LONGBLOB);
+                INSERT INTO scans VALUES (1, REPEAT(RANDOM_BYTES(1000), 13000), REPEAT(RANDOM_BYTES(1000), 13000))""");
+        String state = "SELECT id, MD5(front), MD5(back), @@global.max_allowed_packet FROM archive.scans";
+        String before = sql("scans", state);
+        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [scans]");
+        assertThat(backup()).containsKey("mariadb-0.pod");
+        Bank.MARIADB.stopTransfers(lab, "scans");
+        String[] load = {"volumes", "load", "scans/mariadb-0.pod", "--yes"};
+
+        sql("scans", "DELETE FROM archive.scans");
+        trial.succeeds(load);
+        assertThat(sql("scans", state)).isEqualTo(before).endsWith("\t16777216\n");
+
+        sql("scans", "SET GLOBAL tx_read_only = 1");
+        CliResult failed = backups.run(load);
+        sql("scans", "SET GLOBAL tx_read_only = 0");
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.err()).contains("ERROR 1792").doesNotContain("-----");
+        assertThat(sql("scans", state)).isEqualTo(before);
+
+        sql("scans", "REVOKE SUPER ON *.* FROM root@localhost");
+        CliResult refused = backups.run(load);
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("nothing was changed", "max_allowed_packet");
+        assertThat(sql("scans", state)).isEqualTo(before);
+        lab.deleteNamespace("scans");
     }
 }

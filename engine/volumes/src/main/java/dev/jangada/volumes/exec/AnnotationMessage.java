@@ -36,6 +36,7 @@ public enum AnnotationMessage implements Message {
     DUMP_EMPTY,
     DUMP_ROLLED_BACK,
     DUMP_OMITS_DATABASE,
+    DUMP_ROW_TOO_LARGE,
     DUMP_SHRANK,
     DATABASE_COPIED_LIVE,
     HOOKS_STILL_PENDING,
@@ -51,6 +52,8 @@ public enum AnnotationMessage implements Message {
     LOAD_REFUSED,
     LOAD_FAILED,
     LOAD_UNREADABLE,
+    LOAD_ROW_TOO_LARGE,
+    LOAD_OPLOG_TOO_LARGE,
     DUMP_SPANS_TIME;
 
     /** The warnings about a live database differ only in their advice. */

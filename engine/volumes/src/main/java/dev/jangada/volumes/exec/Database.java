@@ -73,7 +73,7 @@ public record Database(DatabaseKind kind, String command) {
                     case MYSQL ->
                         "sh -c 'MYSQL_PWD=\"${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD}\""
                                 + " $(command -v mariadb-dump || echo mysqldump --set-gtid-purged=OFF)"
-                                + " -u root --all-databases --single-transaction --routines --events'";
+                                + " -u root --all-databases --single-transaction --routines --events --max-allowed-packet=1G'";
                     case MONGODB ->
                         "sh -c 'mongodump --archive ${MONGO_INITDB_ROOT_USERNAME:+-u \"$MONGO_INITDB_ROOT_USERNAME\""
                                 + " -p \"$MONGO_INITDB_ROOT_PASSWORD\" --authenticationDatabase admin}'";

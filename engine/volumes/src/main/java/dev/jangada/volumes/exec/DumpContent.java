@@ -32,6 +32,7 @@ final class DumpContent {
 
     private final String pod;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+    private final MysqlPacketSize packet = new MysqlPacketSize();
     private String tail = "";
     private long bytes;
     private String errors = "";
@@ -42,6 +43,7 @@ final class DumpContent {
 
     void add(byte[] buffer, int offset, int length) {
         head.write(buffer, offset, Math.min(length, HEAD_BYTES - head.size()));
+        packet.write(buffer, offset, length);
         bytes += length;
         int last = Math.min(length, ROLLED_BACK.length());
         tail += new String(buffer, offset + length - last, last, StandardCharsets.ISO_8859_1);
@@ -90,6 +92,9 @@ final class DumpContent {
         var warnings = new ArrayList<LocalizedMessage>();
         if (errors.contains(SPANS_TIME)) {
             warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_SPANS_TIME, pod));
+        }
+        if (!packet.isLoadable() && DumpFormat.isOfMysql(head.toString(StandardCharsets.ISO_8859_1))) {
+            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_ROW_TOO_LARGE, pod));
         }
         String others = errors.replace(SPANS_TIME, "").strip();
         if (!others.isEmpty()) {

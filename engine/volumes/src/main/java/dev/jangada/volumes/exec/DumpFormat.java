@@ -42,6 +42,9 @@ public enum DumpFormat {
     /** The script prints a line every ten seconds, also while an index takes hours to build. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
+    /** The exit code with which {@code database.sh} refuses. */
+    private static final int NOTHING_CHANGED = 90;
+
     private final DatabaseKind kind;
     private final String action;
     private final String options;
@@ -56,6 +59,7 @@ public enum DumpFormat {
      * What one command loads.
      *
      * @param content takes it from the {@linkplain #plain plain} dump
+     * @param options the last argument of the action in {@code database.sh}
      */
     public record Part(UnaryOperator<InputStream> content, String options) {}
 
@@ -89,12 +93,15 @@ public enum DumpFormat {
         if (head.startsWith("--\n-- PostgreSQL database cluster dump")) {
             return Optional.of(PG_DUMPALL);
         }
-        return Optional.of(MYSQLDUMP)
-                .filter(_ -> MYSQL_HEADER
-                                .matcher(head)
-                                .region(0, Math.min(head.length(), 200))
-                                .find()
-                        && head.contains("\n-- Current Database: "));
+        return Optional.of(MYSQLDUMP).filter(_ -> isOfMysql(head) && head.contains("\n-- Current Database: "));
+    }
+
+    /** Whether a dump that begins with this text is from MySQL or MariaDB. */
+    static boolean isOfMysql(String head) {
+        return MYSQL_HEADER
+                .matcher(head)
+                .region(0, Math.min(head.length(), 200))
+                .find();
     }
 
     /**
@@ -105,8 +112,12 @@ public enum DumpFormat {
     public void check(PodExec exec, Container container) {
         ExecResult result = exec.run(container, DatabaseContainer.command(action + "-check"), CHECK_TIMEOUT);
         if (!result.succeeded()) {
-            throw new Problem(ExitCode.REFUSED, AnnotationMessage.LOAD_REFUSED, container.podName(), result.errors());
+            throw refused(container, result);
         }
+    }
+
+    private static Problem refused(Container container, ExecResult result) {
+        return new Problem(ExitCode.REFUSED, AnnotationMessage.LOAD_REFUSED, container.podName(), result.errors());
     }
 
     /**
@@ -131,12 +142,15 @@ public enum DumpFormat {
                     session.expireIn(MAX_SILENCE);
                 }
                 ExecResult result = session.await();
+                if (result.exit().orElse(0) == NOTHING_CHANGED) {
+                    throw refused(container, result);
+                }
                 if (!result.succeeded()) {
                     throw new Problem(
                             ExitCode.FAILED, AnnotationMessage.LOAD_FAILED, container.podName(), Hook.reason(result));
                 }
             } catch (Problem problem) {
-                throw problem.is(AnnotationMessage.LOAD_FAILED)
+                throw problem.is(AnnotationMessage.LOAD_FAILED) || problem.is(AnnotationMessage.LOAD_REFUSED)
                         ? problem
                         : new Problem(
                                 problem, ExitCode.FAILED, AnnotationMessage.LOAD_FAILED, container.podName(), problem);

@@ -54,7 +54,7 @@ public final class LoadableDump {
     /**
      * Its size without compression. The first call reads the whole dump.
      *
-     * @throws Problem if it is damaged
+     * @throws Problem if it is damaged, or no server can load it
      */
     public long bytes() {
         return sizes().values().stream().mapToLong(Long::longValue).sum();
@@ -62,16 +62,29 @@ public final class LoadableDump {
 
     private Map<DumpFormat.Part, Long> sizes() {
         if (sizes.isEmpty()) {
-            format.parts()
-                    .forEach(part -> sizes.put(
-                            part,
-                            read(
-                                    backup,
-                                    files,
-                                    file,
-                                    in -> part.content().apply(in).transferTo(OutputStream.nullOutputStream()))));
+            format.parts().forEach(this::measure);
         }
         return sizes;
+    }
+
+    private void measure(DumpFormat.Part part) {
+        if (format != DumpFormat.MYSQLDUMP) {
+            sizes.put(part, copy(part, OutputStream.nullOutputStream()));
+            return;
+        }
+        var packet = new MysqlPacketSize();
+        long bytes = copy(part, packet);
+        if (!packet.isLoadable()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    AnnotationMessage.LOAD_ROW_TOO_LARGE,
+                    backup.name().toString());
+        }
+        sizes.put(new DumpFormat.Part(part.content(), Long.toString(packet.bytes())), bytes);
+    }
+
+    private long copy(DumpFormat.Part part, OutputStream to) {
+        return read(backup, files, file, in -> part.content().apply(in).transferTo(to));
     }
 
     /**
@@ -91,6 +104,12 @@ public final class LoadableDump {
     private static <T> T read(VolumeBackup backup, StoredTree files, String file, Reader<T> reader) {
         try (InputStream in = DumpFormat.plain(files.read(file))) {
             return reader.read(in);
+        } catch (MongoArchive.DocumentTooLargeException e) {
+            throw new Problem(
+                    e,
+                    ExitCode.REFUSED,
+                    AnnotationMessage.LOAD_OPLOG_TOO_LARGE,
+                    backup.name().toString());
         } catch (IOException e) {
             throw new Problem(
                     e,

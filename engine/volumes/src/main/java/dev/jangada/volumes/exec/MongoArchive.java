@@ -23,8 +23,16 @@ final class MongoArchive extends InputStream {
     /** Four times MongoDB's own limit. */
     private static final int MAX_DOCUMENT_BYTES = 64 << 20;
 
+    /** What mongorestore reads from an archive (common/archive/parser.go of mongo-tools). An entry of the oplog can be larger. */
+    private static final int MAX_RESTORED_BYTES = 16 << 20;
+
     private static final Pattern USERS =
             Pattern.compile("(?s).{4}\2db\0.{4}admin\0\2collection\0.{4}system\\.(users|roles|version)\0");
+
+    /** The archive is intact, but mongorestore would fail after it has dropped the collections. */
+    static final class DocumentTooLargeException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
 
     private enum Position {
         MAGIC,
@@ -97,6 +105,9 @@ final class MongoArchive extends InputStream {
     private byte[] document(byte[] start, int length) throws IOException {
         if (length <= start.length || length > MAX_DOCUMENT_BYTES) {
             throw new IOException("the archive has a document of " + length + " bytes");
+        }
+        if (length > MAX_RESTORED_BYTES) {
+            throw new DocumentTooLargeException();
         }
         byte[] document = Arrays.copyOf(start, length);
         if (archive.readNBytes(document, start.length, length - start.length) < length - start.length) {

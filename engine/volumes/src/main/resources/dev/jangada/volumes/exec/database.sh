@@ -4,6 +4,9 @@
 # and 91 that a drill has found another database than the restored one.
 set -u
 
+# The largest max_allowed_packet of MySQL and MariaDB. Their programs default to 16 or 24 MiB.
+MYSQL_MAX_PACKET=1073741824
+
 refuse() {
   echo "$1" >&2
   exit 90
@@ -118,9 +121,28 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
 }
 
+# A row can be longer in a dump than the server's max_allowed_packet; $1 is what this dump needs. A session keeps the limit with which
+# it began, so its first statement puts the setting back: later, the load may be killed, or may have changed the password.
 # shellcheck disable=SC2317,SC2329 # load calls it.
 into_mysql() {
-  "$client" -u root >/dev/null
+  needed=$1
+  limit=$(echo 'SELECT @@global.max_allowed_packet' | ask_mysql) || exit 90
+  put_back="SET GLOBAL max_allowed_packet = $limit;"
+  answer=$(echo "SET GLOBAL max_allowed_packet = $MYSQL_MAX_PACKET" | ask_mysql 2>&1) || put_back=
+  raised=$(echo 'SELECT @@global.max_allowed_packet' | ask_mysql)
+  if [ "${raised:-0}" -lt "$needed" ]; then
+    echo "$put_back" | ask_mysql
+    refuse "The dump needs a max_allowed_packet of $needed, but the server has $limit, and root cannot raise it. Raise it in the server's configuration.
+      $(printf '%s\n' "$answer" | tail -n 1)"
+  fi
+  set -- -u root --max-allowed-packet="$MYSQL_MAX_PACKET"
+  # The statement would displace the error in the message, and show the data.
+  ! "$client" --help | grep -q print-query-on-error || set -- "$@" --skip-print-query-on-error
+  # On the first line, so that errors have the line numbers of the dump.
+  { printf %s "$put_back" && cat; } | "$client" "$@" >/dev/null && return
+  # The client may not have connected.
+  echo "$put_back" | ask_mysql 2>/dev/null
+  exit 1
 }
 
 # shellcheck disable=SC2086,SC2317,SC2329 # The options are words. load calls it.
@@ -191,7 +213,8 @@ case $1 in
   mysql-dump)
     log_in_to_mysql
     dump=$(program mariadb-dump mysqldump) || exit
-    set -- -u root --all-databases --single-transaction --routines --events --hex-blob --skip-add-locks --flush-privileges
+    set -- -u root --all-databases --single-transaction --routines --events --hex-blob --skip-add-locks --flush-privileges \
+      --max-allowed-packet="$MYSQL_MAX_PACKET"
     ! "$dump" --help | grep -q set-gtid-purged || set -- "$@" --set-gtid-purged=OFF
     outside_transactions=$("$client" -u root -Ne "SELECT 1 FROM information_schema.tables WHERE engine IN ('MyISAM', 'Aria', 'MRG_MyISAM', 'ARCHIVE', 'CSV')
       AND table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') LIMIT 1" </dev/null)
@@ -212,7 +235,7 @@ case $1 in
     ;;
   mysql-load)
     log_in_to_mysql
-    load "$2" into_mysql ''
+    load "$2" into_mysql "$3"
     ;;
   mongo-dump)
     program mongodump >/dev/null

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.LocalizedMessage;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.OptionalInt;
@@ -60,6 +61,35 @@ class DumpContentTest {
         assertThat(ended("20".repeat(200) + "31", "permission denied").warnings(OptionalLong.of(201)))
                 .containsExactly(
                         LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
+    }
+
+    @Test
+    void aMysqlStatementEndsOnlyAtASemicolonBeforeALineBreak() throws IOException {
+        var packet = new MysqlPacketSize();
+        String row = "('a;\\n" + "é".repeat(500) + "')";
+
+        packet.write(("INSERT INTO t VALUES\n" + row + ",\n" + row + ",\n" + row + ";\r\n")
+                .repeat(5)
+                .getBytes(StandardCharsets.UTF_8));
+
+        assertThat(packet.bytes()).isEqualTo(3 * 1024);
+    }
+
+    @Test
+    void aMysqlRowThatNoServerAcceptsIsAWarning() {
+        var content = new DumpContent("shop/db-0");
+        byte[] header = "-- MariaDB dump 10.19\nSET NAMES utf8mb4;\n".getBytes(StandardCharsets.UTF_8);
+        byte[] mebibyte = "A".repeat(1 << 20).getBytes(StandardCharsets.UTF_8);
+        content.add(header, 0, header.length);
+        for (int i = 0; i < 1024; i++) {
+            content.add(mebibyte, 0, mebibyte.length);
+        }
+        assertThat(content.warnings(OptionalLong.empty())).isEmpty();
+
+        content.add(mebibyte, 0, 1);
+
+        assertThat(content.warnings(OptionalLong.empty()))
+                .containsExactly(LocalizedMessage.of(AnnotationMessage.DUMP_ROW_TOO_LARGE, "shop/db-0"));
     }
 
     @Test

@@ -61,6 +61,17 @@ class MongoArchiveTest {
                         .isInstanceOf(EOFException.class));
     }
 
+    /** mongorestore 100.13 loads a document of 16 MiB, and fails on the oplog entry that inserts it. */
+    @Test
+    void aDocumentThatMongorestoreCannotReadIsRefused() throws IOException {
+        String block = START + ACCOUNTS + END + ACCOUNTS;
+        String largest = block + "\0\0\0\1" + "\0".repeat((16 << 20) - 4) + END;
+
+        assertThat(filtered(largest, false).length()).isEqualTo(largest.length());
+        assertThatThrownBy(() -> filtered(block + "\1\0\0\1", true))
+                .isInstanceOf(MongoArchive.DocumentTooLargeException.class);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"\0\0\0\0", "\4\0\0\0", "\0\0\0\u007f", "\0\0\0\u0080"})
     void anImpossibleLengthIsRefusedWithoutReadingIt(String length) {
