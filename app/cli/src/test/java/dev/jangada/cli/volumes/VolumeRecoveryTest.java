@@ -47,6 +47,39 @@ final class VolumeRecoveryTest {
         """.formatted(name, VolumeLab.SHELL_IMAGE);
     }
 
+    /** Workloads without PVCs: one has an image of its own, one needs a directory of the node, and one never runs. */
+    private static final String TOOLS = """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: reports}
+        spec:
+          selector: {matchLabels: {app: reports}}
+          template:
+            metadata: {labels: {app: reports}}
+            spec: {terminationGracePeriodSeconds: 1, containers: [{name: app, image: "127.0.0.1:1/reports:1"}]}
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: archive}
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers: [{name: app, image: "%s", volumeMounts: [{name: data, mountPath: /data}]}]
+          volumes: [{name: data, hostPath: {path: /srv/archive, type: Directory}}]
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: misspelled}
+        spec: {containers: [{name: app, image: "127.0.0.1:1/misspelled:1"}]}
+        """.formatted(VolumeLab.SHELL_IMAGE);
+
+    private static final String PROVIDE_FOR_TOOLS =
+            "mkdir /srv/archive; ctr -n k8s.io images tag " + VolumeLab.SHELL_IMAGE + " 127.0.0.1:1/reports:1";
+
+    private static void awaitTools(VolumeLab lab) {
+        lab.awaitReady("tools", "archive");
+        lab.kubectl("rollout", "status", "deployment/reports", "-n", "tools", "--timeout=5m");
+    }
+
     private static void write(VolumeLab lab, String namespace, String name) {
         lab.awaitReady(namespace, name + "-0");
         lab.exec(namespace, name + "-0", "umask 077; mkdir /data/private; echo " + name + " >/data/private/file");
@@ -62,6 +95,9 @@ final class VolumeRecoveryTest {
             lab.apply("shop", application("cache"));
             lab.kubectl("label", "pvc", "cache", "-n", "shop", "velero.io/exclude-from-backup=true");
             lab.apply("billing", application("ledger"));
+            var _ = lab.cluster().host("node1").shell(PROVIDE_FOR_TOOLS);
+            lab.apply("tools", TOOLS);
+            awaitTools(lab);
             VolumeTrial trial = VolumeTrial.create(lab, "shop", folder, "auto");
             database.startLoad();
             write(lab, "shop", "web");
@@ -128,6 +164,8 @@ final class VolumeRecoveryTest {
         SystemdHost node = lab.cluster().host("node1");
         String lost = VolumeLab.LOCAL_PATH + "/by-app/cache";
         var _ = node.shell("rm -r " + lost);
+        lab.deleteNamespace("tools");
+        var _ = node.shell("rmdir /srv/archive; ctr -n k8s.io images rm 127.0.0.1:1/reports:1");
         // A stand-in for the programs of SELinux, which the host does not have.
         node.write("/usr/local/bin/restorecon", "#!/bin/sh\n[ $# = 0 ] || echo \"$@\" >>/run/restorecon\n");
         var _ = node.shell("cd /usr/local/bin; chmod 755 restorecon; ln -s restorecon selinuxenabled");
@@ -146,11 +184,22 @@ final class VolumeRecoveryTest {
                         "volume shop/cache on node1: empty, because it is lost and its first backup is later",
                         "jangada volumes restore cache -n shop --from backup:",
                         "FAILED: 1 lost volume was not restored: shop/cache",
-                        "jangada volumes cat shop/db.statefulset --from backup:")
-                .containsOnlyOnce("FAILED:");
+                        "jangada volumes cat shop/db.statefulset --from backup:",
+                        "FAILED: 1 Pod that ran before cannot mount its volumes: tools/archive.",
+                        "/srv/archive is not a directory",
+                        "FAILED: 1 Pod that ran before cannot pull its images: tools/reports-")
+                // The Pod of "ledger" has kept running, which only its kubelet can confirm.
+                .doesNotContain("misspelled", "ledger-0", "cluster works again");
+        assertThat(recovered.out().lines())
+                .filteredOn(line -> line.contains("* FAILED:"))
+                .hasSize(3);
         assertThat(node.shell("stat -c %a " + lost + "; ls -A " + lost)).isEqualTo("777\n");
         var database = new Postgres(lab, "shop");
         assertThat(database.ordersOnceRunning()).isGreaterThanOrEqualTo(committed);
         assertThat(node.read(VolumeLab.LOCAL_PATH + "/by-app/web/private/file")).isEqualTo("newer\n");
+
+        // As the report advises.
+        var _ = node.shell(PROVIDE_FOR_TOOLS);
+        awaitTools(lab);
     }
 }
