@@ -4,24 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.files.PrivateFiles;
-import dev.jangada.files.UserFolders;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.Parts;
-import dev.jangada.lab.Ports;
-import dev.jangada.operations.fleet.UserFleet;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,55 +27,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @ParameterizedClass
 @CsvSource({"v4, 2026-12-31T00:14:00Z, 10.185.90.10", "v5, 2027-01-01T15:04:00Z, 10.163.164.10"})
-class ReleasedProtectionTest {
+class ReleasedProtectionTest extends ReleasedSetup {
 
-    private static final String STATE = "state/jangada/fleets/a63f89e5/shop";
-    private static final String SETTINGS = "config/jangada/clusters/shop/jangada.yaml";
-    private static final String PASSPHRASE = "config/jangada/shop.passphrase";
-    private static final String COPY_PASSPHRASE = "config/jangada/shop.copy-0fa044f9.passphrase";
-
-    /** A copy's retention reads the times of files, which Git does not keep. */
-    private final FileTime written;
-
-    private final Path folder;
     private final String apiServer;
 
-    private Path home;
-    private Path state;
-
-    /** The five backups, oldest first, with their IDs in the first repository. */
-    private List<String> backups;
-
     ReleasedProtectionTest(String version, Instant written, String apiServer) {
-        this.folder = Path.of("src/test/released", version);
-        this.written = FileTime.from(written);
+        super(version, written);
         this.apiServer = apiServer;
-    }
-
-    @BeforeEach
-    void copy(@TempDir Path target) throws IOException {
-        home = target;
-        var folders = new UserFolders(environment(home));
-        for (Path file : ReleasedFolder.files(folder)) {
-            String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-            if (file.startsWith(folder.resolve("config"))) {
-                // The machine has no access to the hosts.
-                content = content.replaceAll("(?m)^hosts:\n(  .*\n)*", "").replace("/srv/released", home.toString());
-            }
-            write(home.resolve(folder.relativize(file)), content);
-        }
-        // The name of the state folder depends on the path of the settings.
-        state = new UserFleet(folders).member(Optional.of("shop")).stateFolder(folders);
-        PrivateFiles.createDirectories(state.resolveSibling(""));
-        Files.move(home.resolve(STATE), state);
-        write(home.resolve("private/admin.conf"), """
-                {apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}],
-                 clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d"}}], users: [{name: u, user: {token: t}}]}
-                """.formatted(Ports.free()));
-        write(
-                home.resolve("sheet"),
-                lines("config/jangada/shop.recovery-sheet.txt").get(5).strip());
-        backups = lines("truth/backups");
     }
 
     @Test
@@ -108,7 +56,7 @@ class ReleasedProtectionTest {
         assertThat(backups).hasSize(5);
         for (String backup : backups) {
             assertObjects(backup, backup, "");
-            assertVolume(backup, backup, "");
+            assertVolume("shop/uploads", backup, backup, "");
         }
         assertCopyIsWhole(lines("truth/backups-in-copy"));
         assertThat(output("repository check --read-data")).contains("intact");
@@ -139,12 +87,13 @@ class ReleasedProtectionTest {
         assertThat(ids("")).containsExactly(backups.get(1), backups.getLast());
         for (String backup : ids("")) {
             assertObjects(backup, backup, "");
-            assertVolume(backup, backup, "");
+            assertVolume("shop/uploads", backup, backup, "");
         }
         // The held files outlive the backup that they belong to.
         JsonNode holds = json("backup forget --dry-run").path("holds");
         assertThat(holds.findValuesAsText("subject")).containsExactly("objects", "shop/uploads");
-        assertVolume(backups.get(2), holds.at("/1/source").asText().substring("backup:".length()), "");
+        assertVolume(
+                "shop/uploads", backups.get(2), holds.at("/1/source").asText().substring("backup:".length()), "");
         assertThat(output("repository check --read-data")).contains("intact");
     }
 
@@ -161,7 +110,11 @@ class ReleasedProtectionTest {
         assertThat(ids(" -r copy1")).contains(before.getFirst(), before.getLast());
         assertObjects(backups.get(1), before.getFirst(), " -r copy1");
         JsonNode holds = json("backup forget -r copy1 --dry-run").path("holds");
-        assertVolume(backups.get(2), holds.at("/1/source").asText().substring("backup:".length()), " -r copy1");
+        assertVolume(
+                "shop/uploads",
+                backups.get(2),
+                holds.at("/1/source").asText().substring("backup:".length()),
+                " -r copy1");
 
         // Only the list has kept the others out.
         Files.delete(home.resolve("copy/status/expired.json"));
@@ -252,7 +205,7 @@ class ReleasedProtectionTest {
         assertThat(ids).hasSameSizeAs(originals).hasSize(3);
         for (int i = 0; i < ids.size(); i++) {
             assertObjects(originals.get(i), ids.get(i), " -r copy1");
-            assertVolume(originals.get(i), ids.get(i), " -r copy1");
+            assertVolume("shop/uploads", originals.get(i), ids.get(i), " -r copy1");
         }
     }
 
@@ -262,76 +215,5 @@ class ReleasedProtectionTest {
                 .path("items")
                 .forEach(item -> data.set(item.at("/metadata/name").asText(), item.path("data")));
         assertThat(data).as(backup).isEqualTo(released("truth/configmaps-" + truth + ".json"));
-    }
-
-    private void assertVolume(String truth, String backup, String location) throws IOException {
-        Path directory = Files.createTempDirectory(home, "volume").resolve("files");
-        output("volumes restore shop/uploads --from backup:" + backup + " --to-dir " + directory + location);
-        List<String> sums =
-                List.of("sh", "-c", "cd \"$0\" && find . -type f -exec sha256sum {} +", directory.toString());
-        assertThat(CommandResult.of(sums, new byte[0]).orFail().lines())
-                .as(backup)
-                .containsExactlyInAnyOrderElementsOf(lines("truth/volume-" + truth + ".txt"));
-    }
-
-    /** The sheet's keys go, because each command would try them before the cheap ones. */
-    private void useCheapKeys() throws IOException {
-        for (String line : lines("config/jangada/shop.recovery-sheet-keys")) {
-            Path repository = home.resolve(line.substring(line.lastIndexOf('/') + 1));
-            Files.delete(repository.resolve("keys").resolve(line.substring(0, line.indexOf(' '))));
-        }
-        CheapKey.replaceIn(home.resolve("repository"), lines(PASSPHRASE).getFirst());
-        CheapKey.replaceIn(home.resolve("copy"), lines(COPY_PASSPHRASE).getFirst());
-    }
-
-    private List<String> ids(String location) throws IOException {
-        return json("backup list" + location)
-                .path("backups")
-                .valueStream()
-                .map(backup -> backup.path("id").asText().substring(0, 8))
-                .toList();
-    }
-
-    private JsonNode status() throws IOException {
-        return Json.mapper().readTree(run(home, "status -o json").out());
-    }
-
-    private JsonNode json(String command) throws IOException {
-        return Json.mapper().readTree(output(command + " -o json"));
-    }
-
-    private String output(String command) {
-        CliResult ran = run(home, command);
-        assertThat(ran.code()).as(command + "\n" + ran.out() + ran.err()).isZero();
-        return ran.out();
-    }
-
-    private static CliResult run(Path home, String command) {
-        return CliResult.withEnvironment(environment(home), false, command.split(" "));
-    }
-
-    private static Map<String, String> environment(Path home) {
-        return Map.of(
-                "HOME",
-                home.toString(),
-                "XDG_CONFIG_HOME",
-                home.resolve("config").toString(),
-                "XDG_STATE_HOME",
-                home.resolve("state").toString());
-    }
-
-    private void write(Path file, String content) throws IOException {
-        PrivateFiles.createDirectories(file.resolveSibling(""));
-        Files.writeString(file, content, StandardCharsets.ISO_8859_1);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        Files.setLastModifiedTime(file, written);
-    }
-
-    private List<String> lines(String file) throws IOException {
-        return Files.readAllLines(folder.resolve(file));
-    }
-
-    private JsonNode released(String file) throws IOException {
-        return Json.mapper().readTree(folder.resolve(file).toFile());
     }
 }
