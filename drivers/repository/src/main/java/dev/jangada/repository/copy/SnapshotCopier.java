@@ -174,12 +174,13 @@ public final class SnapshotCopier {
 
     private synchronized void note(Id id, byte[] document) throws MalformedException {
         var existing = new Existing(id, document);
-        Id persistent = SnapshotCopy.persistentId(document, id);
+        Snapshot snapshot = Snapshot.parse(document);
+        Id persistent = snapshot.original().orElse(id);
         there.computeIfAbsent(persistent, none -> new ArrayList<>()).add(existing);
         if (!persistent.equals(id)) {
             there.computeIfAbsent(id, none -> new ArrayList<>()).add(existing);
         }
-        roots.add(Snapshot.parse(document).tree());
+        roots.add(snapshot.tree());
     }
 
     private List<Chosen> oldestFirst(Collection<Id> snapshots, BiConsumer<Id, Problem> damaged) {
@@ -256,7 +257,7 @@ public final class SnapshotCopier {
     }
 
     private Optional<Id> findCopy(Chosen chosen) throws MalformedException {
-        Id persistent = SnapshotCopy.persistentId(chosen.document(), chosen.id());
+        Id persistent = chosen.snapshot().original().orElse(chosen.id());
         for (Existing existing : there.getOrDefault(persistent, List.of())) {
             if (SnapshotCopy.isSame(existing.document(), chosen.document())) {
                 return Optional.of(existing.id());

@@ -38,10 +38,6 @@ public final class SnapshotCopy {
     }
 
     /** Returns the ID that a snapshot and all its copies have in common. */
-    public static Id persistentId(byte[] snapshot, Id id) throws MalformedException {
-        return persistentId(parse(snapshot), id);
-    }
-
     private static Id persistentId(JsonNode json, Id id) throws MalformedException {
         JsonNode original = json.path(ORIGINAL);
         try {

@@ -11,10 +11,12 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 
 /**
  * The summary of a recorded result, read from its snapshot document: everything except numbers and remarks. Listing
@@ -63,11 +65,24 @@ public record EvidenceEntry(
     private static final String USER_CHECK = "user-check";
     private static final String PINNED_UNTIL = "pinned-until";
 
+    /** A scheduled run asks for each summary dozens of times. They are kept for as long as the repository keeps their snapshots. */
+    private static final Map<Snapshot, EvidenceEntry> PARSED = Collections.synchronizedMap(new WeakHashMap<>());
+
     /** Reads the summary from a snapshot document; empty if the snapshot is not evidence, or of an unknown kind. */
     public static Optional<EvidenceEntry> of(Id id, Snapshot snapshot) {
         if (!snapshot.tags().contains(Backup.EVIDENCE)) {
             return Optional.empty();
         }
+        EvidenceEntry known = PARSED.get(snapshot);
+        if (known != null && known.id.equals(id)) {
+            return Optional.of(known);
+        }
+        Optional<EvidenceEntry> parsed = parse(id, snapshot);
+        parsed.ifPresent(entry -> PARSED.put(snapshot, entry));
+        return parsed;
+    }
+
+    private static Optional<EvidenceEntry> parse(Id id, Snapshot snapshot) {
         Map<String, String> tags = new HashMap<>();
         for (String tag : snapshot.tags()) {
             int equals = tag.indexOf('=');
