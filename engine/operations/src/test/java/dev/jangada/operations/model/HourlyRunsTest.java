@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What a run costs after many hourly ones, counted as a bucket would. The runs are real, and what the earlier ones have left is generated.
@@ -85,26 +88,40 @@ class HourlyRunsTest {
         life.close();
     }
 
+    /** {@code -Djangada.model.episodes=REGEX} selects some. */
+    static Stream<Setup> setups() {
+        return Stream.of(Setup.values())
+                .filter(one -> one.name().matches(System.getProperty("jangada.model.episodes", ".*")));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("setups")
     @Tag("full")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aQuietRunAfterThirteenMonthsNeedsAtMostAThousandRequests(Setup tested) {
-        age(tested, Integer.getInteger("jangada.model.hours", THIRTEEN_MONTHS_HOURS), HOURS_SINCE_PRUNE);
+        age(tested, THIRTEEN_MONTHS_HOURS, HOURS_SINCE_PRUNE);
 
         for (int hour = 0; hour < 2; hour++) {
-            assertThat(sum(countedRun())).isLessThanOrEqualTo(MAX_REQUESTS);
+            long all = sum(countedRun());
+
+            if (setup == Setup.POD_WITH_LOCKED_COPY) {
+                // It prunes two repositories in every run.
+                assertThat(disks).allMatch(disk -> sum(disk.bucket.orElseThrow().requests) <= MAX_REQUESTS);
+            } else {
+                assertThat(all).isLessThanOrEqualTo(MAX_REQUESTS);
+            }
         }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MACHINE", "POD_WITH_LOCKED_COPY"})
-    void aQuietRunNeitherReadsNorKeepsListingAllFiles(Setup tested) {
+    @CsvSource({"MACHINE,20", "POD_WITH_LOCKED_COPY,120"})
+    void aQuietRunNeitherReadsNorKeepsListingAllFiles(Setup tested, long maxPages) {
         age(tested, FEW_HOURS, 60);
 
         Map<String, Long> requests = countedRun();
 
-        assertThat(sum(requests)).isLessThan(MAX_REQUESTS);
+        assertThat(sum(requests)).isLessThan(FEW_HOURS);
+        assertThat(requests.get("list SNAPSHOT")).isLessThan(maxPages);
         assertThat(requests.getOrDefault("load SNAPSHOT", 0L)).isLessThan(30);
         assertThat(requests.getOrDefault("load INDEX", 0L)).isLessThan(60);
     }
@@ -193,12 +210,10 @@ class HourlyRunsTest {
                         .forEach((kind, each) -> history(disk, "").addDeletedFiles(kind, each * lockedHours));
             }
         }
-        // These runs lock the generated files, and fill the cache.
-        for (int run = 0; run < 2; run++) {
-            assertThat(run(Duration.ofMinutes(90)))
-                    .as("%s", machine.monitor.problems())
-                    .isEqualTo(ExitCode.DONE);
-        }
+        // This run locks the generated files, and fills the cache.
+        assertThat(run(Duration.ofHours(1)))
+                .as("%s", machine.monitor.problems())
+                .isEqualTo(ExitCode.DONE);
     }
 
     private void configure(Setup wanted) {
@@ -271,8 +286,13 @@ class HourlyRunsTest {
         var requests = new TreeMap<String, Long>();
         buckets.forEach(bucket -> bucket.requests.forEach((name, count) -> requests.merge(name, count, Long::sum)));
         System.out.printf(
-                "%s: %d snapshot files, %d index files, %d requests, %d ms: %s%n",
-                setup, count(FileKind.SNAPSHOT), count(FileKind.INDEX), sum(requests), millis, requests);
+                "%s: %d snapshot files, %d index files, %s requests, %d ms: %s%n",
+                setup,
+                count(FileKind.SNAPSHOT),
+                count(FileKind.INDEX),
+                buckets.stream().map(bucket -> sum(bucket.requests)).toList(),
+                millis,
+                requests);
         return requests;
     }
 

@@ -10,6 +10,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
+import dev.jangada.repository.documents.MoveNotice;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
 import java.time.Instant;
@@ -62,6 +63,9 @@ final class Model {
 
     /** What a forget leaves, and the updates of one more night. */
     private static final int MAX_RECORD_FILES = 50;
+
+    private static final Set<FileKind> REREAD =
+            Set.of(FileKind.PACK, FileKind.INDEX, FileKind.SNAPSHOT, FileKind.RECORD, FileKind.VOLUME_RECORD);
 
     /** The names of the files that a hundred checkpoints have replaced, and the updates. */
     private static final int MAX_RECORD_OVERHEAD_BYTES = 100_000;
@@ -385,17 +389,18 @@ final class Model {
         }
     }
 
-    /** Checks the fifth guarantee: Jangada has read every pack since a time. */
+    /** Checks the fifth guarantee: Jangada has read every pack, index file, snapshot and file of the record since a time. */
     void checkReadSince(Instant limit) {
         // A limit of the guarantee: a migration reads its packs before it writes the config file that puts them to use.
         String target = Handle.OWN_KEY_DIRECTORY + "/";
         boolean isTargetUsed = first.disk.files().containsKey(target + "config");
         assertThat(first.disk.files().entrySet().stream()
                         .filter(file -> isTargetUsed || !file.getKey().startsWith(target))
-                        .filter(file -> file.getValue().handle.kind() == FileKind.PACK
-                                && file.getValue().read.isBefore(limit))
+                        .filter(file -> REREAD.contains(file.getValue().handle.kind())
+                                && file.getValue().read.isBefore(limit)
+                                && !MoveNotice.isAny(file.getValue().bytes))
                         .map(file -> file.getKey() + " at " + file.getValue().read))
-                .as("guarantee 5: all packs were read since %s", limit)
+                .as("guarantee 5: all files were read since %s", limit)
                 .isEmpty();
     }
 }
