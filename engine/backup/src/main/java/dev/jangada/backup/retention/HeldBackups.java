@@ -3,56 +3,43 @@ package dev.jangada.backup.retention;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.holds.ClockDoubt;
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** What the holds of one cluster mean for a retention policy. */
 public record HeldBackups(BackupHolds holds, RetentionPolicy policy) {
 
-    /**
-     * The reasons to keep backups that the rules might remove, by ID.
-     *
-     * @param backups all backups of the cluster
-     */
-    public Map<String, List<KeepReason>> among(List<Backup> backups) {
-        var kept = new HashMap<String, List<KeepReason>>();
+    /** The backups with the last good copy of something. They refuse a removal by ID. */
+    public List<KeepList.Entry> held() {
+        var entries = new ArrayList<KeepList.Entry>();
         holds.held()
-                .forEach((backup, its) -> kept.put(
-                        backup.id().toString(),
-                        its.stream().<KeepReason>map(KeepReason.Held::new).toList()));
-        ClockDoubt clock = holds.clock();
-        backups.stream()
-                .filter(backup -> isInDoubt(backup.time(), clock, policy))
-                .forEach(backup -> kept.putIfAbsent(backup.id().toString(), List.of(KeepReason.Safety.DOUBTFUL_CLOCK)));
-        holds.lastWritten()
-                .ifPresent(last -> kept.putIfAbsent(last.id().toString(), List.of(KeepReason.Safety.LAST_WRITTEN)));
-        return kept;
+                .forEach((backup, its) -> its.forEach(hold ->
+                        entries.add(new KeepList.Entry(backup.id().toString(), new KeepReason.Held(hold), true))));
+        return entries;
     }
 
     /**
-     * Checks that none of some backups is held.
+     * The backups that might look old only because a clock is wrong.
      *
-     * @throws Problem with {@link ExitCode#REFUSED} otherwise
+     * @param backups all backups of the cluster
      */
-    public static void requireNotHeld(BackupHolds holds, Collection<Backup> backups) {
-        holds.held().forEach((backup, its) -> {
-            if (backups.contains(backup)) {
-                throw new Problem(
-                        ExitCode.REFUSED,
-                        RetentionMessage.HELD_STAYS,
-                        backup.id().brief(),
-                        backup.cluster(),
-                        its.getFirst().why());
-            }
-        });
+    public List<KeepList.Entry> inDoubt(List<Backup> backups) {
+        ClockDoubt clock = holds.clock();
+        return backups.stream()
+                .filter(backup -> isInDoubt(backup.time(), clock, policy))
+                .map(backup -> new KeepList.Entry(backup.id().toString(), KeepReason.Safety.DOUBTFUL_CLOCK, false))
+                .toList();
+    }
+
+    /** The backup that stores the open holds. */
+    public List<KeepList.Entry> lastWritten() {
+        return holds.lastWritten().stream()
+                .map(last -> new KeepList.Entry(last.id().toString(), KeepReason.Safety.LAST_WRITTEN, false))
+                .toList();
     }
 
     /** Whether a backup of this date might be removed only because a clock is wrong. */

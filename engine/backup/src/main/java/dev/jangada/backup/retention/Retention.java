@@ -4,35 +4,36 @@ import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.format.Id;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Decides which backups to keep, separately for each cluster. A backup made with a clock that was ahead is kept and
- * does not replace another.
+ * The rules that need only the dates and states of backups, applied to each cluster separately, and the two ways to make a plan of a {@link
+ * KeepList}. A backup made with a clock that was ahead is kept and does not replace another.
  *
  * @param backups of any clusters
  * @param evidence evidence about them, and about deleted backups
  * @param evidenceKept how long evidence about deleted backups is kept for the monthly audit report
- * @param now the time
+ * @param time the rules of a policy use this machine's clock: if it is behind, they only keep more
  */
 public record Retention(
         Collection<RetentionCandidate> backups,
         Collection<EvidenceRef> evidence,
         ResticDuration evidenceKept,
-        Instant now) {
+        TrustedTime time) {
 
     public static final ResticDuration DEFAULT_EVIDENCE_KEPT = new ResticDuration(0, 13, 0, 0);
 
@@ -46,79 +47,80 @@ public record Retention(
         evidence = List.copyOf(evidence);
     }
 
+    /** Applies the rules of this class at a time that needs no correction. */
+    public static KeepList keepList(Collection<RetentionCandidate> backups, RetentionPolicy policy, Instant now) {
+        var retention = new Retention(backups, List.of(), DEFAULT_EVIDENCE_KEPT, TrustedTime.at(now));
+        return new KeepList(retention.byPolicy(policy)).with(retention.lastGood());
+    }
+
+    /** The entries of {@link #byPolicy} and {@link #lastGood}. */
+    public KeepList keepList(RetentionPolicy policy) {
+        KeepList list = new KeepList(byPolicy(policy)).with(lastGood());
+        OldRetention.compare(this, policy, list); // comparison
+        return list;
+    }
+
     /**
-     * Applies a retention policy.
+     * The backups that a policy keeps, and the misdated ones, which it ignores.
      *
      * <p>For complete backups the result is restic's. Incomplete backups never replace complete ones: the policy is
      * applied separately to those newer than the newest complete backup, and older ones are kept only by tag or
-     * {@code --keep-within}. Partial backups are treated separately, grouped by selection. Whatever the policy says,
-     * each cluster keeps its newest complete verified backup and its newest complete backup; if none is complete, its
-     * newest backup.
+     * {@code --keep-within}. Partial backups are treated separately, grouped by selection.
      */
-    public RetentionPlan plan(RetentionPolicy policy) {
-        return plan(policy, Set.of());
+    public List<KeepList.Entry> byPolicy(RetentionPolicy policy) {
+        var entries = new ArrayList<KeepList.Entry>();
+        for (List<RetentionCandidate> cluster : clustersByUid()) {
+            var byPart = new HashMap<String, List<RetentionCandidate>>();
+            for (RetentionCandidate backup : cluster) {
+                if (policy.isEmpty()) {
+                    entries.add(new KeepList.Entry(backup.id(), KeepReason.Safety.NO_RULE, false));
+                }
+                if (isMisdated(backup, time.clock())) {
+                    entries.add(new KeepList.Entry(backup.id(), KeepReason.Safety.MISDATED, false));
+                } else {
+                    byPart.computeIfAbsent(backup.part(), _ -> new ArrayList<>())
+                            .add(backup);
+                }
+            }
+            byPart.values()
+                    .forEach(equal -> judge(policy, equal)
+                            .forEach((backup, reasons) -> reasons.forEach(
+                                    reason -> entries.add(new KeepList.Entry(backup.id(), reason, false)))));
+        }
+        return entries;
     }
 
     /**
-     * Applies a retention policy after a run; the backups that the run has made are kept, whatever their dates.
-     *
-     * @param made the ids of their snapshots
+     * The newest complete verified backup and the newest complete backup of each cluster; if none is complete, its newest backup. They refuse
+     * a removal by ID. While this machine's clock is behind, those that are the newest by that clock are kept too.
      */
-    public RetentionPlan plan(RetentionPolicy policy, Set<String> made) {
-        return plan(policy, made, List.of(), Map.of(), Map.of());
+    public List<KeepList.Entry> lastGood() {
+        var entries = new ArrayList<KeepList.Entry>();
+        for (List<RetentionCandidate> cluster : clustersByUid()) {
+            entries.addAll(lastGood(cluster, time.now()));
+            if (time.isClockBehind()) {
+                lastGood(cluster, time.clock())
+                        .forEach(entry -> entries.add(new KeepList.Entry(entry.id(), entry.reason(), false)));
+            }
+        }
+        return entries;
     }
 
     /**
-     * Applies a retention policy, and also keeps the backups that change logs need.
+     * The backups that only the {@link ArrivalGuard} keeps.
      *
-     * @param made the ids of the backups that the run has made
-     * @param changes the plans for the change logs
-     * @param held the backups with the last copy of a part, see {@link HeldBackups}
-     * @param arrivals when the storage received the backups that are copies, see {@link ArrivalGuard}
+     * @param others the entries of all other rules; the guard is too slow to judge the backups that stay anyway
+     * @param arrivals when the storage received the backups that are copies
      */
-    public RetentionPlan plan(
-            RetentionPolicy policy,
-            Set<String> made,
-            List<ChangeExpiry> changes,
-            Map<String, List<KeepReason>> held,
-            Map<String, Instant> arrivals) {
-        var kept = new HashMap<RetentionCandidate, List<KeepReason>>();
-        clustersByUid().forEach(cluster -> keep(policy, cluster, kept));
-        backups.stream()
-                .filter(backup -> made.contains(backup.id()))
-                .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.JUST_MADE)));
-        backups.forEach(backup ->
-                Optional.ofNullable(held.get(backup.id())).ifPresent(reasons -> kept.putIfAbsent(backup, reasons)));
-        Set<String> lastMoments = changes.stream()
-                .flatMap(log -> log.held().stream().map(Id::toString))
-                .collect(Collectors.toSet());
-        backups.stream()
-                .filter(backup -> lastMoments.contains(backup.id()))
-                .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.LAST_MOMENT)));
-        Set<String> bases = changes.stream()
-                .flatMap(log -> log.bases().stream().map(Id::toString))
-                .collect(Collectors.toSet());
-        backups.stream()
-                .filter(backup -> bases.contains(backup.id()))
-                .forEach(backup -> kept.putIfAbsent(backup, List.of(KeepReason.Safety.FOR_CHANGES)));
-        new ArrivalGuard(backups, arrivals)
-                .kept(
-                        backups.stream()
-                                .filter(backup -> !kept.containsKey(backup))
-                                .toList(),
-                        some -> keptIds(policy, some))
-                .forEach(backup -> kept.put(backup, List.of(KeepReason.Safety.BY_ARRIVAL)));
-        RetentionPlan plan =
-                plan(kept, changes.stream().filter(log -> !log.isEmpty()).toList());
-        // Evidence expires by this machine's clock.
-        return held.values().stream().anyMatch(reasons -> reasons.contains(KeepReason.Safety.DOUBTFUL_CLOCK))
-                ? new RetentionPlan(plan.kept(), plan.removed(), List.of(), plan.changes())
-                : plan;
-    }
-
-    private Set<String> keptIds(RetentionPolicy policy, List<RetentionCandidate> some) {
-        return new Retention(some, List.of(), evidenceKept, now)
-                .plan(policy).kept().stream().map(kept -> kept.backup().id()).collect(Collectors.toSet());
+    public List<KeepList.Entry> byArrival(RetentionPolicy policy, KeepList others, Map<String, Instant> arrivals) {
+        List<RetentionCandidate> leaving =
+                backups.stream().filter(backup -> !others.keeps(backup.id())).toList();
+        List<KeepList.Entry> entries = new ArrivalGuard(backups, arrivals)
+                .kept(leaving, some -> keepList(some, policy, time.clock()).ids()).stream()
+                        .map(backup -> new KeepList.Entry(backup.id(), KeepReason.Safety.BY_ARRIVAL, false))
+                        .toList();
+        OldRetention.compare(this, policy, others, arrivals, entries); // comparison
+        return entries;
     }
 
     /**
@@ -128,7 +130,7 @@ public record Retention(
      */
     public Instant keepChangesSince(RetentionPolicy policy, String cluster) {
         return backups.stream()
-                .filter(backup -> backup.cluster().equals(cluster) && !isMisdated(backup))
+                .filter(backup -> backup.cluster().equals(cluster) && !isMisdated(backup, time.clock()))
                 .collect(
                         Collectors.toMap(RetentionCandidate::uid, backup -> backup, BinaryOperator.minBy(NEWEST_FIRST)))
                 .values()
@@ -138,143 +140,101 @@ public record Retention(
                 .orElse(Instant.MIN);
     }
 
-    private void keep(
-            RetentionPolicy policy,
-            List<RetentionCandidate> newestFirst,
-            Map<RetentionCandidate, List<KeepReason>> kept) {
-        if (policy.isEmpty()) {
-            newestFirst.forEach(backup -> kept.put(backup, List.of(KeepReason.Safety.NO_RULE)));
-            return;
-        }
-        newestFirst.stream()
-                .filter(this::isMisdated)
-                .forEach(backup -> kept.put(backup, List.of(KeepReason.Safety.MISDATED)));
-        newestFirst.stream()
-                .filter(backup -> !isMisdated(backup))
-                .collect(Collectors.groupingBy(RetentionCandidate::part))
-                .values()
-                .forEach(equal -> judge(policy, equal, kept));
-        safe(newestFirst).forEach((backup, reason) -> kept.merge(backup, List.of(reason), Retention::both));
-    }
-
-    private void judge(
-            RetentionPolicy policy,
-            List<RetentionCandidate> newestFirst,
-            Map<RetentionCandidate, List<KeepReason>> kept) {
+    private Map<RetentionCandidate, List<KeepReason>> judge(
+            RetentionPolicy policy, List<RetentionCandidate> newestFirst) {
         List<RetentionCandidate> complete =
                 newestFirst.stream().filter(RetentionCandidate::complete).toList();
         int newestComplete = complete.isEmpty() ? newestFirst.size() : newestFirst.indexOf(complete.getFirst());
-        var rules = new RetentionRules(policy, now);
-        kept.putAll(rules.all(complete));
+        var rules = new RetentionRules(policy, time.clock());
+        var kept = new LinkedHashMap<>(rules.all(complete));
         kept.putAll(rules.all(newestFirst.subList(0, newestComplete)));
         List<RetentionCandidate> passed = newestFirst.subList(newestComplete, newestFirst.size()).stream()
                 .filter(backup -> !backup.complete())
                 .toList();
         kept.putAll(rules.byTagOrAge(passed, complete));
+        return kept;
     }
 
-    /** Joins the reasons; a safety reason is shown only if it adds something. */
-    private static List<KeepReason> both(List<KeepReason> policy, List<KeepReason> safety) {
-        if (!safety.contains(KeepReason.Safety.LAST_VERIFIED)) {
-            return policy;
-        }
-        var all = new ArrayList<>(policy);
-        all.addAll(safety);
-        return all;
-    }
-
-    private boolean isMisdated(RetentionCandidate backup) {
+    private static boolean isMisdated(RetentionCandidate backup, Instant now) {
         return backup.misdated() || TrustedTime.at(now).isAhead(backup.time().toInstant());
     }
 
-    /** The backups that are always kept. Misdated ones only if no other is complete. */
-    private Map<RetentionCandidate, KeepReason.Safety> safe(List<RetentionCandidate> newestFirst) {
-        Map<Boolean, List<RetentionCandidate>> misdated =
-                newestFirst.stream().collect(Collectors.partitioningBy(this::isMisdated));
-        List<RetentionCandidate> others = misdated.getOrDefault(false, List.of());
-        Map<RetentionCandidate, KeepReason.Safety> safe = safeWithParts(others);
-        if (others.stream().noneMatch(RetentionCandidate::complete)) {
-            safe.putAll(safeWithParts(misdated.getOrDefault(true, List.of())));
-        }
-        return safe;
+    /** Misdated backups, and then those of selected objects, count only if no other is complete. */
+    private static List<KeepList.Entry> lastGood(List<RetentionCandidate> newestFirst, Instant now) {
+        return preferring(
+                newestFirst,
+                backup -> !isMisdated(backup, now),
+                some -> preferring(some, backup -> !backup.isPart(), Retention::lastGoodAmong));
     }
 
-    private static Map<RetentionCandidate, KeepReason.Safety> safeWithParts(List<RetentionCandidate> newestFirst) {
-        Map<Boolean, List<RetentionCandidate>> parts =
-                newestFirst.stream().collect(Collectors.partitioningBy(RetentionCandidate::isPart));
-        List<RetentionCandidate> whole = parts.getOrDefault(false, List.of());
-        Map<RetentionCandidate, KeepReason.Safety> safe = safeAmong(whole);
-        if (whole.stream().noneMatch(RetentionCandidate::complete)) {
-            safe.putAll(safeAmong(parts.getOrDefault(true, List.of())));
+    /** Applies a rule to the preferred backups and, if none of them is complete, to the others too. */
+    private static List<KeepList.Entry> preferring(
+            List<RetentionCandidate> newestFirst,
+            Predicate<RetentionCandidate> isPreferred,
+            Function<List<RetentionCandidate>, List<KeepList.Entry>> rule) {
+        List<RetentionCandidate> preferred =
+                newestFirst.stream().filter(isPreferred).toList();
+        var entries = new ArrayList<>(rule.apply(preferred));
+        if (preferred.stream().noneMatch(RetentionCandidate::complete)) {
+            entries.addAll(
+                    rule.apply(newestFirst.stream().filter(isPreferred.negate()).toList()));
         }
-        return safe;
+        return entries;
     }
 
-    private static Map<RetentionCandidate, KeepReason.Safety> safeAmong(List<RetentionCandidate> newestFirst) {
-        var safe = new HashMap<RetentionCandidate, KeepReason.Safety>();
-        Optional<RetentionCandidate> complete =
-                newestFirst.stream().filter(RetentionCandidate::complete).findFirst();
-        if (complete.isPresent()) {
-            safe.put(complete.get(), KeepReason.Safety.LAST_COMPLETE);
-        } else if (!newestFirst.isEmpty()) {
-            safe.put(newestFirst.getFirst(), KeepReason.Safety.LAST_AT_ALL);
-        }
-        newestFirst.stream()
-                .filter(backup -> backup.complete() && backup.verified())
+    private static List<KeepList.Entry> lastGoodAmong(List<RetentionCandidate> newestFirst) {
+        var entries = new ArrayList<KeepList.Entry>();
+        List<RetentionCandidate> complete =
+                newestFirst.stream().filter(RetentionCandidate::complete).toList();
+        complete.stream()
+                .filter(RetentionCandidate::verified)
                 .findFirst()
-                .ifPresent(backup -> safe.put(backup, KeepReason.Safety.LAST_VERIFIED));
-        return safe;
+                .ifPresent(
+                        backup -> entries.add(new KeepList.Entry(backup.id(), KeepReason.Safety.LAST_VERIFIED, true)));
+        if (!complete.isEmpty()) {
+            entries.add(new KeepList.Entry(complete.getFirst().id(), KeepReason.Safety.LAST_COMPLETE, true));
+        } else if (!newestFirst.isEmpty()) {
+            entries.add(new KeepList.Entry(newestFirst.getFirst().id(), KeepReason.Safety.LAST_AT_ALL, true));
+        }
+        return entries;
+    }
+
+    /**
+     * Plans the removal of the backups that have no entry in a list.
+     *
+     * @param changes the plans for the change logs
+     */
+    public RetentionPlan removeOthers(KeepList list, List<ChangeExpiry> changes) {
+        RetentionPlan plan = plan(
+                list::reasons, changes.stream().filter(log -> !log.isEmpty()).toList(), time.clock());
+        // Evidence expires by this machine's clock.
+        return has(list, KeepReason.Safety.DOUBTFUL_CLOCK) && !has(list, KeepReason.Safety.NO_RULE)
+                ? new RetentionPlan(plan.kept(), plan.removed(), List.of(), plan.changes())
+                : plan;
+    }
+
+    private static boolean has(KeepList list, KeepReason reason) {
+        return list.entries().stream().anyMatch(entry -> entry.reason().equals(reason));
     }
 
     /**
      * Plans the removal of single backups.
      *
-     * @param ids the complete ids of the snapshots
-     * @param evenTheLast also removes the last good backup; only after the user has confirmed it
-     * @throws Problem with {@link ExitCode#REFUSED} if one of them is the newest verified, the newest complete, or the
-     *     only backup of its cluster
+     * @param ids the complete IDs of their snapshots
+     * @throws Problem with {@link ExitCode#REFUSED} if an entry of the list refuses that
      */
-    public RetentionPlan remove(Set<String> ids, boolean evenTheLast) {
-        return remove(ids, evenTheLast, Set.of());
-    }
-
-    /**
-     * Plans the removal of single backups, as {@link #remove(Set, boolean)}.
-     *
-     * @param bases the ids of the backups at which recorded changes start; they are protected like the last good one
-     */
-    public RetentionPlan remove(Set<String> ids, boolean evenTheLast, Set<String> bases) {
-        var kept = new HashMap<RetentionCandidate, List<KeepReason>>();
-        for (List<RetentionCandidate> cluster : clustersByUid()) {
-            if (!evenTheLast) {
-                safe(cluster).forEach((backup, reason) -> refuse(ids, backup, reason));
-                cluster.stream()
-                        .filter(backup -> bases.contains(backup.id()))
-                        .forEach(backup -> refuse(ids, backup, KeepReason.Safety.FOR_CHANGES));
+    public RetentionPlan removeNamed(KeepList list, Set<String> ids) {
+        for (KeepList.Entry entry : list.entries()) {
+            if (entry.refusesById() && ids.contains(entry.id())) {
+                backups.stream()
+                        .filter(backup -> backup.id().equals(entry.id()))
+                        .findFirst()
+                        .ifPresent(backup -> {
+                            throw Refusal.of(entry, backup.cluster());
+                        });
             }
-            cluster.stream()
-                    .filter(backup -> !ids.contains(backup.id()))
-                    .forEach(backup -> kept.put(backup, List.of(KeepReason.Safety.NOT_NAMED)));
         }
-        return plan(kept, List.of());
-    }
-
-    private static void refuse(Set<String> ids, RetentionCandidate backup, KeepReason.Safety reason) {
-        if (!ids.contains(backup.id())) {
-            return;
-        }
-        RetentionMessage sentence = switch (reason) {
-            case LAST_VERIFIED -> RetentionMessage.LAST_VERIFIED_STAYS;
-            case LAST_COMPLETE -> RetentionMessage.LAST_COMPLETE_STAYS;
-            case FOR_CHANGES, LAST_MOMENT -> RetentionMessage.BASE_STAYS;
-            case LAST_AT_ALL, LAST_WRITTEN, DOUBTFUL_CLOCK, BY_ARRIVAL, MISDATED, JUST_MADE, NO_RULE, NOT_NAMED ->
-                RetentionMessage.LAST_STAYS;
-        };
-        throw new Problem(
-                ExitCode.REFUSED,
-                sentence,
-                backup.id().substring(0, Math.min(8, backup.id().length())),
-                backup.cluster());
+        return plan(id -> ids.contains(id) ? List.of() : List.of(KeepReason.Safety.NOT_NAMED), List.of(), time.now());
     }
 
     private List<List<RetentionCandidate>> clustersByUid() {
@@ -290,21 +250,21 @@ public record Retention(
                 .collect(Collectors.groupingBy(RetentionCandidate::cluster, TreeMap::new, Collectors.toList()));
     }
 
-    private RetentionPlan plan(Map<RetentionCandidate, List<KeepReason>> kept, List<ChangeExpiry> changes) {
+    private RetentionPlan plan(Function<String, List<KeepReason>> reasonsOf, List<ChangeExpiry> changes, Instant now) {
         var stay = new ArrayList<RetentionPlan.Kept>();
         var go = new ArrayList<RetentionCandidate>();
         clusters()
                 .values()
                 .forEach(cluster -> cluster.forEach(backup -> {
-                    List<KeepReason> reasons = kept.get(backup);
-                    if (reasons == null) {
+                    List<KeepReason> reasons = reasonsOf.apply(backup.id());
+                    if (reasons.isEmpty()) {
                         go.add(backup);
                     } else {
                         stay.add(new RetentionPlan.Kept(backup, reasons));
                     }
                 }));
         var ids = stay.stream().map(one -> one.backup().id()).collect(Collectors.toSet());
-        return new RetentionPlan(stay, go, removedProofs(ids), changes);
+        return new RetentionPlan(stay, go, removedProofs(ids, now), changes);
     }
 
     /**
@@ -312,13 +272,13 @@ public record Retention(
      * kind. The newest good evidence of each kind is kept for ever for each cluster, to answer when a restore was last
      * tested.
      */
-    private List<String> removedProofs(Set<String> keptBackups) {
-        var time = TrustedTime.at(now);
+    private List<String> removedProofs(Set<String> keptBackups, Instant now) {
+        var current = TrustedTime.at(now);
         Instant since = evidenceKept.before(now.atZone(java.time.ZoneOffset.UTC));
         var seen = new HashSet<List<String>>();
         var removed = new ArrayList<String>();
         evidence.stream()
-                .sorted(Comparator.comparing((EvidenceRef proof) -> time.isAhead(proof.time()))
+                .sorted(Comparator.comparing((EvidenceRef proof) -> current.isAhead(proof.time()))
                         .thenComparing(Comparator.comparing(EvidenceRef::time).reversed())
                         .thenComparing(EvidenceRef::id))
                 .forEach(proof -> {

@@ -19,6 +19,18 @@ public enum RetentionPeriod {
     /** Years. */
     YEARLY;
 
+    /** The stable code in JSON output, as in the option {@code --keep-daily}. */
+    String code() {
+        return switch (this) {
+            case LAST -> "last";
+            case HOURLY -> "hourly";
+            case DAILY -> "daily";
+            case WEEKLY -> "weekly";
+            case MONTHLY -> "monthly";
+            case YEARLY -> "yearly";
+        };
+    }
+
     /** The longest that such a period can be; zero for {@link #LAST}. */
     Duration length() {
         return switch (this) {

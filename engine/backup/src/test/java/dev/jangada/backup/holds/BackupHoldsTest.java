@@ -17,6 +17,7 @@ import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.read.DeletedObjects;
 import dev.jangada.backup.retention.HeldBackups;
+import dev.jangada.backup.retention.KeepList;
 import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionPeriod;
@@ -209,18 +210,27 @@ final class BackupHoldsTest {
                 List.of());
     }
 
-    private void forget() {
+    private Retention retention() {
         TrustedTime time = time();
         var evidence = new EvidenceIndex(List.of(), time);
-        Set<Id> removed = new Retention(
-                        backups.stream()
-                                .map(backup -> evidence.candidate(backup, time))
-                                .toList(),
-                        List.of(),
-                        Retention.DEFAULT_EVIDENCE_KEPT,
-                        time.clock())
-                .plan(policy, Set.of(), List.of(), new HeldBackups(holds(), policy).among(backups), Map.of())
-                .removedIds();
+        return new Retention(
+                backups.stream().map(backup -> evidence.candidate(backup, time)).toList(),
+                List.of(),
+                Retention.DEFAULT_EVIDENCE_KEPT,
+                time);
+    }
+
+    private KeepList keepList() {
+        var held = new HeldBackups(holds(), policy);
+        return retention()
+                .keepList(policy)
+                .with(held.held())
+                .with(held.inDoubt(backups))
+                .with(held.lastWritten());
+    }
+
+    private void forget() {
+        Set<Id> removed = retention().removeOthers(keepList(), List.of()).removedIds();
         backups.removeIf(backup -> removed.contains(backup.id()));
     }
 
@@ -232,7 +242,8 @@ final class BackupHoldsTest {
         assertThat(open()).containsExactly("host:b unread 1");
         assertThat(stored()).containsExactly(1L, 101L);
         assertThat(backups.getLast().isWhole()).isFalse();
-        assertThatThrownBy(() -> HeldBackups.requireNotHeld(holds(), backups.subList(0, 1)))
+        assertThatThrownBy(() -> retention()
+                        .removeNamed(keepList(), Set.of(backups.getFirst().id().toString())))
                 .hasMessageContaining("the files of host b could not be read");
 
         hosts = Map.of("a", 5000, "b", 5000);

@@ -2,6 +2,7 @@ package dev.jangada.backup.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.format.TrustedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -35,10 +36,11 @@ class ArrivalGuardTest {
     }
 
     private List<String> kept(RetentionPolicy policy, Instant now, Map<String, Instant> known) {
-        return new Retention(backups, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, now)
-                .plan(policy, Set.of(), List.of(), Map.of(), known).kept().stream()
-                        .map(kept -> kept.backup().id())
-                        .toList();
+        var retention = new Retention(backups, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, TrustedTime.at(now));
+        KeepList list = retention.keepList(policy);
+        return retention.removeOthers(list.with(retention.byArrival(policy, list, known)), List.of()).kept().stream()
+                .map(kept -> kept.backup().id())
+                .toList();
     }
 
     private List<String> forget(RetentionPolicy policy, Instant now) {

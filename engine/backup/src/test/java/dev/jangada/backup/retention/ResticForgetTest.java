@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
@@ -61,8 +62,9 @@ class ResticForgetTest {
             List<RetentionCandidate> backups = backups(repository, random, zone);
             for (int j = 0; j < policies; j++) {
                 RetentionPolicy policy = policy(random);
-                RetentionPlan plan =
-                        new Retention(backups, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, Instant.now()).plan(policy);
+                var retention = new Retention(
+                        backups, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, TrustedTime.at(Instant.now()));
+                RetentionPlan plan = retention.removeOthers(retention.keepList(policy), List.of());
                 removed += plan.removed().size();
                 assertThat(told(plan))
                         .as("seed %d, policy %d in %s: %s", seed, j, zone, options(policy))
@@ -198,7 +200,7 @@ class ResticForgetTest {
                     when within.bucket() == RetentionPeriod.LAST -> words.add("within " + within.age());
                     case KeepReason.Within within -> words.add(name(within.bucket()) + " within " + within.age());
                     case KeepReason.Tagged tagged -> words.add("has tags " + new TreeSet<>(tagged.tags()));
-                    case KeepReason.Held _, KeepReason.Pinned _, KeepReason.LastStart _ ->
+                    case KeepReason.Held _, KeepReason.Pinned _, KeepReason.LastStart _, KeepReason.Volume _ ->
                         throw new AssertionError(reason);
                     case KeepReason.Safety safety -> assertThat(safety).isEqualTo(KeepReason.Safety.LAST_COMPLETE);
                 }

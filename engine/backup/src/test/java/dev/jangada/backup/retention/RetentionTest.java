@@ -3,13 +3,17 @@ package dev.jangada.backup.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -41,11 +45,15 @@ class RetentionTest {
     }
 
     private RetentionPlan plan(RetentionPolicy policy) {
-        return retention().plan(policy);
+        return retention().removeOthers(retention().keepList(policy), List.of());
+    }
+
+    private RetentionPlan remove(Set<String> ids, boolean force) {
+        return retention().removeNamed(force ? KeepList.EMPTY : retention().keepList(RetentionPolicy.NONE), ids);
     }
 
     private Retention retention() {
-        return new Retention(backups, proofs, Retention.DEFAULT_EVIDENCE_KEPT, NOW);
+        return new Retention(backups, proofs, Retention.DEFAULT_EVIDENCE_KEPT, TrustedTime.at(NOW));
     }
 
     private static List<String> kept(RetentionPlan plan) {
@@ -67,10 +75,9 @@ class RetentionTest {
         assertThat(kept(plan(ONE))).containsExactly("a-27cp", "a-26cq", "a-24c");
         assertThat(kept(plan(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 2))))
                 .containsExactly("a-27cp", "a-26cq", "a-25cpv", "a-24c", "a-23c");
-        assertThatThrownBy(() -> retention().remove(Set.of("a-24c"), false))
+        assertThatThrownBy(() -> remove(Set.of("a-24c"), false))
                 .hasMessageContaining("newest backup of a that has all objects");
-        assertThat(retention().remove(Set.of("a-27cp", "a-25cpv"), false).removed())
-                .hasSize(2);
+        assertThat(remove(Set.of("a-27cp", "a-25cpv"), false).removed()).hasSize(2);
     }
 
     @Test
@@ -85,8 +92,7 @@ class RetentionTest {
         cluster("a", "20c", "19i", "1cv");
         RetentionPlan plan = plan(RetentionPolicy.NONE.keep(RetentionPeriod.DAILY, 0));
         assertThat(plan.removed()).isEmpty();
-        assertThat(plan.kept())
-                .allSatisfy(kept -> assertThat(kept.reasons()).containsExactly(KeepReason.Safety.NO_RULE));
+        assertThat(plan.kept()).allSatisfy(kept -> assertThat(kept.reasons()).startsWith(KeepReason.Safety.NO_RULE));
     }
 
     @Test
@@ -159,17 +165,48 @@ class RetentionTest {
         assertThat(plan.kept())
                 .extracting(kept -> kept.reasons().getFirst())
                 .startsWith(KeepReason.Safety.MISDATED, KeepReason.Safety.MISDATED);
-        assertThat(retention().remove(Set.of("a-400cv", "a-27cvm"), false).removed())
-                .hasSize(2);
+        assertThat(remove(Set.of("a-400cv", "a-27cvm"), false).removed()).hasSize(2);
         assertRefused("a-25cv", "newest verified backup of a");
         cluster("b", "27cvm", "26i");
         assertRefused("b-27cvm", "newest verified backup of b");
     }
 
     @Test
+    void aBackupHasAllItsReasons() {
+        cluster("a", "27cvt", "26c");
+        assertThat(plan(ONE.keepTagged(Set.of("keep-me"))).kept().getFirst().reasons())
+                .extracting(KeepReason::code)
+                .containsExactly("tag", "last", "newest-verified", "newest-complete");
+    }
+
+    @Test
+    void whatRefusesARemovalByIdIsKeptByEveryPolicy() {
+        long seed = Long.getLong("jangada.seed", 1);
+        var random = new Random(seed);
+        for (int round = 0; round < 500; round++) {
+            backups.clear();
+            for (int day = 20; day < 36; day++) {
+                var written = new StringBuilder().append(day);
+                "iivvtpqm".chars().filter(_ -> random.nextInt(5) == 0).forEach(written::appendCodePoint);
+                cluster(random.nextBoolean() ? "a" : "b", written.toString());
+            }
+            // The clock may be behind.
+            var time = new TrustedTime(NOW.minus(Duration.ofDays(random.nextInt(3) * 3L)), NOW, Map.of());
+            var retention = new Retention(backups, proofs, Retention.DEFAULT_EVIDENCE_KEPT, time);
+            RetentionPolicy policy =
+                    RetentionPolicy.NONE.keepTagged(Set.of("keep-me")).keep(RetentionPeriod.DAILY, random.nextInt(3));
+            KeepList byId = retention.keepList(RetentionPolicy.NONE);
+
+            assertThat(kept(retention.removeOthers(retention.keepList(policy), List.of())))
+                    .as("seed %d, round %d", seed, round)
+                    .containsAll(byId.ids().stream().filter(byId::refusesById).toList());
+        }
+    }
+
+    @Test
     void whatIsNamedGoesAndNothingElse() {
         cluster("a", "27cv", "26c", "25c");
-        RetentionPlan plan = retention().remove(Set.of("a-25c"), false);
+        RetentionPlan plan = remove(Set.of("a-25c"), false);
         assertThat(plan.snapshotsToRemove()).containsExactly("a-25c");
         assertThat(kept(plan)).containsExactly("a-27cv", "a-26c");
     }
@@ -181,13 +218,12 @@ class RetentionTest {
         assertRefused("a-26cv", "newest verified backup of a");
         assertRefused("a-27c", "newest backup of a that has all objects");
         assertRefused("b-20i", "last backup of b");
-        assertThat(kept(retention().remove(Set.of("a-24cv"), false))).hasSize(4);
-        assertThat(retention().remove(Set.of("a-26cv", "b-20i"), true).snapshotsToRemove())
-                .containsExactly("a-26cv", "b-20i");
+        assertThat(kept(remove(Set.of("a-24cv"), false))).hasSize(4);
+        assertThat(remove(Set.of("a-26cv", "b-20i"), true).snapshotsToRemove()).containsExactly("a-26cv", "b-20i");
     }
 
     private void assertRefused(String id, String why) {
-        assertThatThrownBy(() -> retention().remove(Set.of(id), false))
+        assertThatThrownBy(() -> remove(Set.of(id), false))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.REFUSED))
                 .hasMessageContaining(why);

@@ -168,7 +168,8 @@ public final class RepositoryCatalog {
                 .forEach(name -> log(name).requireNoHiddenMoments());
     }
 
-    private ChangeLog log(String cluster) {
+    /** The change log of a cluster, which is opened only once. */
+    public ChangeLog log(String cluster) {
         return logs.computeIfAbsent(cluster, _ -> ChangeLog.open(repository, cluster));
     }
 

@@ -7,6 +7,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.format.TagName;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.Cluster;
@@ -30,7 +31,6 @@ import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +118,6 @@ public final class ForgetBackups {
     private final Instant now;
     private final List<Backup> namedBackups = new ArrayList<>();
     private final List<VolumeBackup> namedVolumes = new ArrayList<>();
-    private final Set<Id> neededVolumes = new HashSet<>();
     private RetentionPolicy policy;
     private Optional<String> whose = Optional.empty();
     private RetentionPlan backups = NO_BACKUPS;
@@ -173,7 +172,7 @@ public final class ForgetBackups {
         whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
         catalog.requireNoHiddenMoments(whose);
         if (request.scope().includes(DataKind.BACKUPS)) {
-            backups = new BackupForgetter(repository).plan(policy, whose, now, request.staying());
+            backups = new BackupForgetter(repository, catalog::log).plan(policy, whose, now, request.staying());
         }
         if (request.scope().includes(DataKind.VOLUME_BACKUPS)) {
             volumes = planVolumes(forgetter -> forgetter.plan(policy));
@@ -187,7 +186,7 @@ public final class ForgetBackups {
         }
         whose = own;
         catalog.requireNoHiddenMoments(whose);
-        backups = new BackupForgetter(repository).plan(namedBackups, request.force(), now);
+        backups = new BackupForgetter(repository, catalog::log).plan(namedBackups, request.force(), now);
         volumes = planVolumes(forgetter -> forgetter.plan(namedBackups, namedVolumes, request.force()));
     }
 
@@ -226,10 +225,7 @@ public final class ForgetBackups {
     }
 
     private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {
-        var planner = new VolumeRemovalPlanner(catalog, backups, now);
-        VolumeRemoval removal = planner.plan(whose, rule);
-        neededVolumes.addAll(planner.needed());
-        return removal;
+        return new VolumeRemovalPlanner(catalog, backups, now).plan(whose, rule);
     }
 
     /** The plan for backups, audit records and recorded changes. */
@@ -269,7 +265,7 @@ public final class ForgetBackups {
 
     /** Whether a volume backup stays because another backup or a recorded moment restores it. */
     public boolean isNeeded(VolumeBackup volume) {
-        return neededVolumes.contains(volume.id()) && !namedVolumes.contains(volume);
+        return volumes.reasons(volume).contains(KeepReason.Volume.RESTORED);
     }
 
     /** Whether nothing is removed that a user knows of. */

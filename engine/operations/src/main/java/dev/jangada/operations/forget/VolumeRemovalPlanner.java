@@ -18,7 +18,6 @@ import dev.jangada.volumes.store.VolumeRuns;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,18 +30,12 @@ final class VolumeRemovalPlanner {
     private final RepositoryCatalog catalog;
     private final RetentionPlan backups;
     private final Instant now;
-    private final Set<Id> neededVolumes = new HashSet<>();
 
     /** @param backups what is removed before the volume backups */
     VolumeRemovalPlanner(RepositoryCatalog catalog, RetentionPlan backups, Instant now) {
         this.catalog = catalog;
         this.backups = backups;
         this.now = now;
-    }
-
-    /** The IDs of the volume backups that a remaining backup or moment restores, in the clusters that were planned. */
-    Set<Id> needed() {
-        return neededVolumes;
     }
 
     /** Applies a rule to one cluster, or to each. */
@@ -78,7 +71,6 @@ final class VolumeRemovalPlanner {
         VolumeNeeds needed = VolumeNeeds.of(Stream.concat(staying.stream().map(catalog::point), moments)
                 .map(RestorePoint::lastingNeeds)
                 .toList());
-        needed.volumes().forEach(volume -> neededVolumes.add(volume.id()));
         Optional<Instant> recordedUntil = catalog.moments(name).stream()
                 .flatMap(point -> point.window().stream())
                 .map(window -> window.last().time())

@@ -3,7 +3,12 @@ package dev.jangada.volumes.maintenance;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.ClockDoubt;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.HeldBackups;
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepList.Entry;
+import dev.jangada.backup.retention.KeepReason;
+import dev.jangada.backup.retention.KeepReason.Volume;
 import dev.jangada.backup.retention.Retention;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -19,6 +24,7 @@ import dev.jangada.volumes.store.VolumeRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which volume backups of one cluster to keep. The rules are in {@code docs/design/volume-format.md}.
+ * The rules that keep the volume backups of one cluster. They are defined in {@code docs/design/volume-format.md}.
  *
  * @param volumes oldest first
  * @param runs oldest first
@@ -52,92 +58,89 @@ record VolumeExpiry(
     static final Duration MIN_KEPT = Duration.ofDays(30);
 
     /**
-     * The IDs of the volume backups that a policy keeps, and of the earlier data that a restore uses where a backup has none of its own.
+     * The entries of all rules. A new rule is a line here, and then counts for both ways of removal.
      *
      * @param staying the backups that are kept
      */
-    Set<Id> kept(RetentionPolicy policy, List<Backup> staying) {
+    KeepList keepList(RetentionPolicy policy, List<Backup> staying) {
         ClockDoubt clock = ClockDoubt.of(staying);
-        var kept = new HashSet<>(kept(policy, clock));
-        Set<VolumeName> expired = expired(policy, clock);
-        histories(volume -> !expired.contains(volume.name())).forEach(history -> {
-            // From which time on a backup without data of its own uses each one.
-            var byStart = new TreeMap<Instant, Id>();
-            var withOwnData = new HashSet<Id>();
-            history.forEach(volume -> {
-                byStart.put(volume.origin().backupTime().orElse(volume.summary().finished()), volume.id());
-                volume.origin().backup().ifPresent(withOwnData::add);
-            });
-            staying.stream()
-                    .filter(backup -> !withOwnData.contains(backup.original()))
-                    .flatMap(backup -> Stream.ofNullable(byStart.floorEntry(backup.time())))
-                    .forEach(earlier -> kept.add(earlier.getValue()));
-        });
-        return withDumps(kept);
-    }
-
-    /** Adds the built-in dumps without which some of these backups would be worthless. */
-    private Set<Id> withDumps(Set<Id> kept) {
-        Map<Origin, List<VolumeBackup>> byRun = volumes.stream()
-                .filter(volume -> kept.contains(volume.id()))
-                .collect(Collectors.groupingBy(VolumeBackup::origin));
-        var all = new HashSet<>(kept);
-        volumes.stream()
-                .filter(dump -> dump.summary().isBuiltInDump()
-                        && byRun.getOrDefault(dump.origin(), List.of()).stream().anyMatch(dump::makesUpFor))
-                .forEach(dump -> all.add(dump.id()));
-        return all;
-    }
-
-    private Set<Id> kept(RetentionPolicy policy, ClockDoubt clock) {
         Predicate<VolumeBackup> isPartial = partial();
-        List<RetentionCandidate> candidates = volumes.stream()
-                .filter(volume -> !volume.isUndoCopy() && !isMisdatedAndPast(volume))
+        var holds = new VolumeHolds(volumes, runs);
+        Set<VolumeName> expired = policy.isEmpty() ? Set.of() : expired(policy, clock);
+        // Only the rules that read all volume backups can keep the data of an expired volume.
+        Collection<List<VolumeBackup>> current = histories(volume -> !expired.contains(volume.name()));
+
+        var entries = new ArrayList<Entry>();
+        entries.addAll(each(volumes, _ -> policy.isEmpty(), KeepReason.Safety.NO_RULE));
+        entries.addAll(each(volumes, volume -> hasBackup(volume.origin()), Volume.WITH_BACKUP));
+        entries.addAll(held(holds, isPartial, clock));
+        entries.addAll(undoCopies(clock));
+        for (List<VolumeBackup> history : current) {
+            entries.addAll(byPolicy(history, policy, isPartial));
+            entries.addAll(newest(history, policy, isPartial));
+            entries.addAll(lastConsistent(history, isPartial));
+            entries.addAll(each(
+                    history,
+                    volume -> HeldBackups.isInDoubt(volume.time(), clock, policy),
+                    KeepReason.Safety.DOUBTFUL_CLOCK));
+            holds.lastWritten(history.getFirst().name())
+                    .ifPresent(last -> entries.add(entry(last, KeepReason.Safety.LAST_WRITTEN, false)));
+            entries.addAll(earlierData(history, staying));
+        }
+        var list = new KeepList(entries);
+        OldVolumeExpiry.compare(this, policy, staying, list.with(dumps(list))); // comparison
+        return list.with(dumps(list));
+    }
+
+    static Entry entry(VolumeBackup volume, KeepReason reason, boolean refusesById) {
+        return new Entry(volume.id().toString(), reason, refusesById);
+    }
+
+    private static List<Entry> each(List<VolumeBackup> some, Predicate<VolumeBackup> isKept, KeepReason reason) {
+        return some.stream()
+                .filter(isKept)
+                .map(volume -> entry(volume, reason, false))
+                .toList();
+    }
+
+    /** What the rules for backups keep of one volume. */
+    private List<Entry> byPolicy(
+            List<VolumeBackup> history, RetentionPolicy policy, Predicate<VolumeBackup> isPartial) {
+        List<RetentionCandidate> candidates = history.stream()
+                .filter(volume -> !isMisdatedAndPast(volume))
                 .map(volume -> candidate(volume, !isPartial.test(volume)))
                 .toList();
-        Set<String> byRules = new Retention(candidates, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, time.clock())
-                .plan(policy).kept().stream().map(kept -> kept.backup().id()).collect(Collectors.toSet());
-        Set<VolumeName> expired = expired(policy, clock);
-        Set<Id> consistent = lastConsistent(isPartial);
-        var holds = new VolumeHolds(volumes, runs);
-        Set<Id> held = held(
-                holds,
-                isPartial,
-                clock.certainly(newestFullRun().map(VolumeRuns.Entry::time).orElse(Instant.EPOCH)));
-        Set<Id> lastWritten = volumes.stream()
-                .map(VolumeBackup::name)
-                .distinct()
-                .flatMap(name -> holds.lastWritten(name).stream())
-                .map(VolumeBackup::id)
-                .collect(Collectors.toSet());
-        // The clock of a manual run is not compared with any other, so only the date of a stored run proves that time
-        // has passed.
-        Instant undoSince = clock.certainly(Collections.min(List.of(
-                        time.clock(),
-                        runs.isEmpty() ? time.clock() : runs.getLast().time())))
-                .minus(MIN_KEPT);
-        return volumes.stream()
-                .filter(volume -> policy.isEmpty()
-                        || hasBackup(volume.origin())
-                        || held.contains(volume.id())
-                        || (volume.isUndoCopy()
-                                ? volume.time().isAfter(undoSince)
-                                : !expired.contains(volume.name())
-                                        && (byRules.contains(volume.id().toString())
-                                                || lastWritten.contains(volume.id())
-                                                || consistent.contains(volume.id())
-                                                || HeldBackups.isInDoubt(volume.time(), clock, policy))))
-                .map(VolumeBackup::id)
-                .collect(Collectors.toSet());
+        var entries = new ArrayList<Entry>();
+        for (Entry entry : Retention.keepList(candidates, policy, time.clock()).entries()) {
+            KeepReason reason = switch (entry.reason()) {
+                case KeepReason.Safety.LAST_COMPLETE -> Volume.NEWEST_COMPLETE;
+                case KeepReason.Safety.LAST_AT_ALL -> Volume.NEWEST;
+                case KeepReason other -> other;
+            };
+            entries.add(new Entry(entry.id(), reason, false));
+        }
+        return entries;
     }
 
-    /** For each volume, the complete backup that was written last among those that are not live. */
-    private Set<Id> lastConsistent(Predicate<VolumeBackup> isPartial) {
-        return histories(volume -> volume.summary().consistency() != Consistency.LIVE && !isPartial.test(volume))
-                .stream()
-                .map(history ->
-                        Collections.max(history, VolumeBackup.WRITING_ORDER).id())
-                .collect(Collectors.toSet());
+    /** The complete backup of a volume with the latest date, or its newest if none is complete. It refuses a removal by ID. */
+    private List<Entry> newest(List<VolumeBackup> history, RetentionPolicy policy, Predicate<VolumeBackup> isPartial) {
+        VolumeBackup newest = history.reversed().stream()
+                .filter(isPartial.negate())
+                .findFirst()
+                .orElse(history.getLast());
+        if (!policy.isEmpty() && isMisdatedAndPast(newest)) {
+            return List.of();
+        }
+        return List.of(entry(newest, isPartial.test(newest) ? Volume.NEWEST : Volume.NEWEST_COMPLETE, true));
+    }
+
+    /** The complete backup of a volume that was written last among those that are not live. It refuses a removal by ID. */
+    private static List<Entry> lastConsistent(List<VolumeBackup> history, Predicate<VolumeBackup> isPartial) {
+        return history.stream()
+                .filter(volume -> volume.summary().consistency() != Consistency.LIVE && !isPartial.test(volume))
+                .max(VolumeBackup.WRITING_ORDER)
+                .map(last -> List.of(entry(last, Volume.LAST_CONSISTENT, true)))
+                .orElse(List.of());
     }
 
     /** The rules keep what is misdated for ever. Once its date has passed, only its backup, a hold or a restore that needs it keeps it. */
@@ -145,26 +148,74 @@ record VolumeExpiry(
         return time.isMisdated(volume.id(), volume.time()) && !volume.time().isAfter(time.clock());
     }
 
-    /** The copies of the holds that have not expired by a time, and the backups that store those holds. */
-    private Set<Id> held(VolumeHolds holds, Predicate<VolumeBackup> isPartial, Instant now) {
-        var held = new HashSet<Id>();
-        holds.all().stream()
-                .filter(hold -> !hold.hasExpired(now))
-                .flatMap(hold -> holds.copy(hold).stream())
-                .forEach(copy -> {
-                    held.add(copy.id());
-                    holds.lastWritten(copy.name()).ifPresent(last -> held.add(last.id()));
-                    if (isPartial.test(copy)) {
-                        volumes.reversed().stream()
-                                .filter(volume -> volume.name().equals(copy.name())
-                                        && !volume.isUndoCopy()
-                                        && volume.time().isBefore(copy.time())
-                                        && !isPartial.test(volume))
-                                .findFirst()
-                                .ifPresent(whole -> held.add(whole.id()));
-                    }
-                });
-        return held;
+    /** The copies of the holds that have not expired, and the backups that store those holds. A hold without an end refuses a removal by ID. */
+    private List<Entry> held(VolumeHolds holds, Predicate<VolumeBackup> isPartial, ClockDoubt clock) {
+        Instant now =
+                clock.certainly(newestFullRun().map(VolumeRuns.Entry::time).orElse(Instant.EPOCH));
+        var entries = new ArrayList<Entry>();
+        for (Hold hold : holds.all()) {
+            VolumeBackup copy = holds.copy(hold).orElse(null);
+            if (copy == null || hold.hasExpired(now)) {
+                continue;
+            }
+            boolean refuses = hold.until().isEmpty();
+            entries.add(entry(copy, new KeepReason.Held(hold), refuses));
+            holds.lastWritten(copy.name()).ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
+            if (isPartial.test(copy)) {
+                volumes.reversed().stream()
+                        .filter(volume -> volume.name().equals(copy.name())
+                                && !volume.isUndoCopy()
+                                && volume.time().isBefore(copy.time())
+                                && !isPartial.test(volume))
+                        .findFirst()
+                        .ifPresent(whole -> entries.add(entry(whole, Volume.BEFORE_HELD, refuses)));
+            }
+        }
+        return entries;
+    }
+
+    private List<Entry> undoCopies(ClockDoubt clock) {
+        // The clock of a manual run is not compared with any other, so only the date of a stored run proves that time
+        // has passed.
+        Instant since = clock.certainly(Collections.min(List.of(
+                        time.clock(),
+                        runs.isEmpty() ? time.clock() : runs.getLast().time())))
+                .minus(MIN_KEPT);
+        return each(volumes, volume -> volume.isUndoCopy() && volume.time().isAfter(since), Volume.UNDO);
+    }
+
+    /** The data of a volume that a restore uses where a backup has none of its own. */
+    private static List<Entry> earlierData(List<VolumeBackup> history, List<Backup> staying) {
+        // From which time on a backup without data of its own uses each one.
+        var byStart = new TreeMap<Instant, VolumeBackup>();
+        var withOwnData = new HashSet<Id>();
+        history.forEach(volume -> {
+            byStart.put(volume.origin().backupTime().orElse(volume.summary().finished()), volume);
+            volume.origin().backup().ifPresent(withOwnData::add);
+        });
+        return staying.stream()
+                .filter(backup -> !withOwnData.contains(backup.original()))
+                .flatMap(backup -> Stream.ofNullable(byStart.floorEntry(backup.time())))
+                .map(earlier -> entry(earlier.getValue(), Volume.EARLIER_DATA, false))
+                .distinct()
+                .toList();
+    }
+
+    /** The built-in dumps without which some kept backups would be worthless. Each refuses a removal by ID if one of those does. */
+    private List<Entry> dumps(KeepList others) {
+        Map<Origin, List<VolumeBackup>> byRun = volumes.stream()
+                .filter(volume -> others.keeps(volume.id().toString()))
+                .collect(Collectors.groupingBy(VolumeBackup::origin));
+        var entries = new ArrayList<Entry>();
+        for (VolumeBackup dump : volumes) {
+            if (dump.summary().isBuiltInDump()) {
+                byRun.getOrDefault(dump.origin(), List.of()).stream()
+                        .filter(dump::makesUpFor)
+                        .forEach(files -> entries.add(entry(
+                                dump, Volume.DUMP, others.refusesById(files.id().toString()))));
+            }
+        }
+        return entries;
     }
 
     /** Some backups of each volume, oldest first, without undo copies. */
@@ -175,7 +226,6 @@ record VolumeExpiry(
                 .values();
     }
 
-    /** Each volume stands for a cluster, so that the rules count its backups separately. */
     private RetentionCandidate candidate(VolumeBackup volume, boolean isComplete) {
         return new RetentionCandidate(
                 volume.id().toString(),
@@ -187,24 +237,6 @@ record VolumeExpiry(
                 "",
                 time.isMisdated(volume.id(), volume.time()),
                 "");
-    }
-
-    /** The newest complete backup of each volume, or its newest if none is complete; its last consistent one; and the last one before a loss of data. */
-    Set<Id> last() {
-        Predicate<VolumeBackup> isPartial = partial();
-        var last = new HashMap<VolumeName, VolumeBackup>();
-        volumes.stream()
-                .filter(volume -> !volume.isUndoCopy())
-                .forEach(volume -> last.merge(
-                        volume.name(),
-                        volume,
-                        (older, newer) -> isPartial.test(newer) && !isPartial.test(older) ? older : newer));
-        return withDumps(Stream.of(
-                        last.values().stream().map(VolumeBackup::id),
-                        lastConsistent(isPartial).stream(),
-                        held(new VolumeHolds(volumes, runs), isPartial, Instant.MAX).stream())
-                .flatMap(ids -> ids)
-                .collect(Collectors.toSet()));
     }
 
     /** A volume with unreadable files is stored, and is also a gap of its run. A database that is not protected is worth no more. */

@@ -3,6 +3,8 @@ package dev.jangada.volumes.maintenance;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.ClockDoubt;
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -44,25 +46,44 @@ public record VolumeForgetter(
         TrustedTime time) {
     /** Plans the removal of what a retention policy does not keep. */
     public VolumeRemoval plan(RetentionPolicy policy) {
-        var kept = new HashSet<>(expiry().kept(policy, staying));
-        kept.addAll(ids(needed.volumes()));
-        // The next backup restores this until it has volume data of its own.
-        kept.addAll(
-                ids(history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes()));
-        return removing(volume -> !kept.contains(volume.id()));
+        KeepList list = keepList(policy);
+        VolumeRemoval plan = removing(volume -> !list.keeps(volume.id().toString()), list);
+        OldVolumeExpiry.compare(this, expiry(), policy, plan); // comparison
+        return plan;
     }
 
     /**
      * Plans the removal of the volume data of some backups, and of single volume backups.
      *
-     * @param evenTheLast whether the last backup of a volume is removed too
+     * @param evenTheLast whether the reasons that refuse a removal by ID are ignored
      */
     public VolumeRemoval plan(Collection<Backup> leaving, Collection<VolumeBackup> named, boolean evenTheLast) {
-        Set<Id> last = evenTheLast ? Set.of() : expiry().last();
-        var used = new HashSet<>(ids(needed.volumes()));
-        return removing(volume -> !last.contains(volume.id())
-                && (named.contains(volume)
-                        || (!used.contains(volume.id()) && leaving.stream().anyMatch(volume.origin()::belongsTo))));
+        KeepList list = evenTheLast ? new KeepList(restored()) : keepList(RetentionPolicy.NONE);
+        Set<String> namedIds =
+                named.stream().map(volume -> volume.id().toString()).collect(Collectors.toSet());
+        var sparing = new KeepList(list.entries().stream()
+                .filter(entry -> entry.refusesById()
+                        || (entry.reason() == KeepReason.Volume.RESTORED && !namedIds.contains(entry.id())))
+                .toList());
+        VolumeRemoval plan = removing(
+                volume -> !sparing.keeps(volume.id().toString())
+                        && (named.contains(volume) || leaving.stream().anyMatch(volume.origin()::belongsTo)),
+                sparing);
+        OldVolumeExpiry.compare(this, expiry(), leaving, named, evenTheLast, plan); // comparison
+        return plan;
+    }
+
+    private KeepList keepList(RetentionPolicy policy) {
+        List<KeepList.Entry> forNext = history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes().stream()
+                .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.FOR_NEXT_BACKUP, false))
+                .toList();
+        return expiry().keepList(policy, staying).with(restored()).with(forNext);
+    }
+
+    private List<KeepList.Entry> restored() {
+        return needed.volumes().stream()
+                .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.RESTORED, false))
+                .toList();
     }
 
     private VolumeExpiry expiry() {
@@ -73,7 +94,7 @@ public record VolumeForgetter(
         return staying.stream().map(Backup::original).collect(Collectors.toSet());
     }
 
-    private VolumeRemoval removing(Predicate<VolumeBackup> isRemoved) {
+    private VolumeRemoval removing(Predicate<VolumeBackup> isRemoved, KeepList reasons) {
         Map<Boolean, List<VolumeBackup>> volumes =
                 history.volumes().stream().collect(Collectors.partitioningBy(isRemoved));
         List<VolumeBackup> kept = volumes.getOrDefault(false, List.of());
@@ -82,7 +103,8 @@ public record VolumeForgetter(
         List<VolumeRuns.Entry> removedRuns = expiry().unusedRuns(kept).stream()
                 .filter(run -> !neededRuns.contains(run))
                 .toList();
-        return new VolumeRemoval(kept, removed, removedRuns, shortened(kept, removed, Set.copyOf(removedRuns)));
+        return new VolumeRemoval(
+                kept, removed, removedRuns, shortened(kept, removed, Set.copyOf(removedRuns)), reasons);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.jangada.volumes.maintenance;
 
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
@@ -13,12 +15,14 @@ import java.util.Set;
  *
  * @param removedRuns the records of runs that describe nothing that is kept
  * @param shortenedRuns the records that stay, and must no longer name what is removed
+ * @param reasons why volume backups stay; in a removal by ID, only the reasons that prevent it
  */
 public record VolumeRemoval(
         List<VolumeBackup> kept,
         List<VolumeBackup> removed,
         List<VolumeRuns.Entry> removedRuns,
-        List<ShortenedRun> shortenedRuns) {
+        List<ShortenedRun> shortenedRuns,
+        KeepList reasons) {
     public VolumeRemoval {
         kept = List.copyOf(kept);
         removed = List.copyOf(removed);
@@ -32,7 +36,15 @@ public record VolumeRemoval(
                 plans.stream().flatMap(plan -> plan.kept.stream()).toList(),
                 plans.stream().flatMap(plan -> plan.removed.stream()).toList(),
                 plans.stream().flatMap(plan -> plan.removedRuns.stream()).toList(),
-                plans.stream().flatMap(plan -> plan.shortenedRuns.stream()).toList());
+                plans.stream().flatMap(plan -> plan.shortenedRuns.stream()).toList(),
+                new KeepList(plans.stream()
+                        .flatMap(plan -> plan.reasons.entries().stream())
+                        .toList()));
+    }
+
+    /** Why a volume backup stays. */
+    public List<KeepReason> reasons(VolumeBackup volume) {
+        return reasons.reasons(volume.id().toString());
     }
 
     /** Whether nothing is removed. */

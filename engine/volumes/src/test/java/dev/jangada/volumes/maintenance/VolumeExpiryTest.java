@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepReason.Volume;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.Remark;
@@ -21,12 +23,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +48,7 @@ class VolumeExpiryTest {
 
     private Consistency consistency = Consistency.LIVE;
     private boolean isUnprotected;
+    private long bytes = 1;
 
     private static Instant day(int day) {
         return DAY_ZERO.plus(Duration.ofDays(day));
@@ -64,7 +71,7 @@ class VolumeExpiryTest {
                 day(day),
                 day(day),
                 1,
-                1,
+                bytes,
                 Duration.ZERO,
                 Optional.of("MongoDB"),
                 isUnprotected);
@@ -104,6 +111,20 @@ class VolumeExpiryTest {
         IntStream.rangeClosed(from, to).forEach(day -> run(day, stored, gaps, false, false));
     }
 
+    private static Backup backupWithoutVolumes(int day) {
+        return new Backup(
+                id("tagged"),
+                new Snapshot(
+                        day(day).plusSeconds(60),
+                        id("tree"),
+                        Optional.empty(),
+                        List.of(),
+                        "production",
+                        "",
+                        List.of(Backup.TAG),
+                        ""));
+    }
+
     private VolumeExpiry expiry(int today) {
         return new VolumeExpiry(
                 volumes,
@@ -114,12 +135,17 @@ class VolumeExpiryTest {
     }
 
     private List<String> kept(RetentionPolicy policy, int today) {
-        return names(expiry(today).kept(policy, List.of()));
+        return names(expiry(today).keepList(policy, List.of()).ids());
     }
 
-    private List<String> names(Set<Id> ids) {
+    private List<String> refusing(int today) {
+        KeepList list = expiry(today).keepList(RetentionPolicy.NONE, List.of());
+        return names(list.ids().stream().filter(list::refusesById).toList());
+    }
+
+    private List<String> names(Collection<String> ids) {
         return volumes.stream()
-                .filter(volume -> ids.contains(volume.id()))
+                .filter(volume -> ids.contains(volume.id().toString()))
                 .map(volume -> volume.name().name()
                         + Duration.between(DAY_ZERO, volume.time()).toDays())
                 .sorted()
@@ -137,19 +163,10 @@ class VolumeExpiryTest {
     @Test
     void aKeptBackupWithoutVolumesKeepsTheEarlierDataThatItRestores() {
         runs(0, 9, List.of("a"), List.of());
-        var backup = new Backup(
-                id("tagged"),
-                new Snapshot(
-                        day(1).plusSeconds(60),
-                        id("tree"),
-                        Optional.empty(),
-                        List.of(),
-                        "production",
-                        "",
-                        List.of(Backup.TAG),
-                        ""));
+        Backup backup = backupWithoutVolumes(1);
 
-        assertThat(names(expiry(9).kept(THREE_DAYS, List.of(backup)))).containsExactly("a1", "a7", "a8", "a9");
+        assertThat(names(expiry(9).keepList(THREE_DAYS, List.of(backup)).ids()))
+                .containsExactly("a1", "a7", "a8", "a9");
     }
 
     @Test
@@ -158,7 +175,7 @@ class VolumeExpiryTest {
         runs(1, 9, List.of("a"), List.of("a"));
 
         assertThat(kept(THREE_DAYS, 9)).containsExactly("a0", "a7", "a8", "a9");
-        assertThat(names(expiry(9).last())).containsExactly("a0");
+        assertThat(refusing(9)).containsExactly("a0");
     }
 
     @Test
@@ -169,7 +186,7 @@ class VolumeExpiryTest {
         runs(5, 104, List.of("a"), List.of());
 
         assertThat(kept(THREE_DAYS, 104)).containsExactly("a102", "a103", "a104", "a4");
-        assertThat(names(expiry(104).last())).containsExactly("a104", "a4");
+        assertThat(refusing(104)).containsExactly("a104", "a4");
 
         consistency = Consistency.BACKUP_MODE;
         runs(105, 105, List.of("a"), List.of());
@@ -273,9 +290,87 @@ class VolumeExpiryTest {
         var expiry = new VolumeExpiry(
                 volumes, List.copyOf(runs.keySet()), run -> runs.getOrDefault(run, Optional.empty()), backups, time);
 
-        assertThat(names(expiry.kept(THREE_DAYS, List.of()))).containsExactly("a7", "a8", "a9");
+        assertThat(names(expiry.keepList(THREE_DAYS, List.of()).ids())).containsExactly("a7", "a8", "a9");
         backups.add(id("backup 5"));
-        assertThat(names(expiry.kept(THREE_DAYS, List.of()))).contains("a5");
+        assertThat(names(expiry.keepList(THREE_DAYS, List.of()).ids())).contains("a5");
+    }
+
+    @Test
+    void bothWaysOfRemovalHaveEveryReason() {
+        long seed = Long.getLong("jangada.seed", 1);
+        var random = new Random(seed);
+        var byPolicy = new ArrayList<KeepList.Entry>();
+        var byId = new ArrayList<KeepList.Entry>();
+        for (int round = 0; round < 300; round++) {
+            VolumeExpiry expiry = randomHistory(random);
+            List<Backup> staying = List.of(backupWithoutVolumes(random.nextInt(100)));
+            List<KeepList.Entry> ofPolicy = expiry.keepList(THREE_DAYS, staying).entries();
+            List<KeepList.Entry> ofIds =
+                    expiry.keepList(RetentionPolicy.NONE, staying).entries();
+            assertThat(ofIds)
+                    .as("seed %d, round %d", seed, round)
+                    .containsAll(ofPolicy.stream()
+                            .filter(KeepList.Entry::refusesById)
+                            .toList());
+            byPolicy.addAll(ofPolicy);
+            byId.addAll(ofIds);
+        }
+
+        // VolumeForgetter adds these two.
+        Set<Volume> expected = EnumSet.complementOf(EnumSet.of(Volume.RESTORED, Volume.FOR_NEXT_BACKUP));
+        for (List<KeepList.Entry> entries : List.of(byPolicy, byId)) {
+            assertThat(entries.stream().map(KeepList.Entry::reason).distinct()).containsAll(expected);
+            assertThat(entries.stream()
+                            .filter(KeepList.Entry::refusesById)
+                            .map(entry -> entry.reason().code())
+                            .distinct())
+                    .containsExactlyInAnyOrder(
+                            "held",
+                            "stores-hold",
+                            "before-held",
+                            "newest-complete-volume",
+                            "newest-volume",
+                            "last-consistent",
+                            "dump");
+        }
+    }
+
+    /** Runs with gaps, losses, dumps, undo copies, deleted PVCs and wrong dates. */
+    private VolumeExpiry randomHistory(Random random) {
+        volumes.clear();
+        runs.clear();
+        backups.clear();
+        var names = new ArrayList<>(List.of("a", "b", "db.pod"));
+        int day = 0;
+        for (int count = 1 + random.nextInt(10); count > 0; count--) {
+            day += 2 + random.nextInt(20);
+            consistency = random.nextBoolean() ? Consistency.LIVE : Consistency.PAUSED;
+            isUnprotected = random.nextInt(6) == 0;
+            bytes = random.nextInt(8) == 0 ? 1 : 1000;
+            names.removeIf(_ -> random.nextInt(12) == 0);
+            run(
+                    day,
+                    names.stream().filter(_ -> random.nextInt(5) > 0).toList(),
+                    names.stream().filter(_ -> random.nextInt(5) == 0).toList(),
+                    random.nextInt(8) == 0,
+                    false);
+            if (random.nextInt(5) == 0) {
+                backups.add(id("backup " + day));
+            }
+            if (random.nextInt(8) == 0) {
+                store("a", day + 1, Origin.undo("production", "restore", "jangada"));
+            }
+        }
+        Map<Id, Instant> savedAt = volumes.stream()
+                .filter(_ -> random.nextInt(8) == 0)
+                .collect(Collectors.toMap(VolumeBackup::id, _ -> DAY_ZERO));
+        Instant now = day(day + random.nextInt(40) - 10);
+        return new VolumeExpiry(
+                volumes,
+                List.copyOf(runs.keySet()),
+                run -> runs.getOrDefault(run, Optional.empty()),
+                backups,
+                new TrustedTime(now, now, savedAt));
     }
 
     @Test

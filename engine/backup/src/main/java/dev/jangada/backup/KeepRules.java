@@ -1,0 +1,246 @@
+package dev.jangada.backup;
+
+import dev.jangada.backup.changes.ChangeExpiry;
+import dev.jangada.backup.changes.ChangeLog;
+import dev.jangada.backup.changes.Span;
+import dev.jangada.backup.changes.Timeline;
+import dev.jangada.backup.evidence.DrillHistory;
+import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
+import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.ClusterHistory;
+import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.BackupHolds;
+import dev.jangada.backup.retention.HeldBackups;
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepList.Entry;
+import dev.jangada.backup.retention.KeepReason;
+import dev.jangada.backup.retention.Retention;
+import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Snapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Applies every rule that keeps backups to a listing of a repository. A new rule is a line in {@link #list}, and then counts for both ways of
+ * removal and for all lists. The rules are defined in {@code docs/design/retention.md}. Not thread-safe.
+ */
+public final class KeepRules {
+
+    /**
+     * The backups that the change log of a cluster needs.
+     *
+     * @param first those at which a period of recorded moments begins
+     * @param expiry what is removed from the log; empty if it stays as it is
+     */
+    record ChangeBases(Set<Id> first, Optional<ChangeExpiry> expiry) {
+        static ChangeBases of(ChangeLog log, Optional<ChangeExpiry> expiry) {
+            var first = new HashSet<Id>();
+            for (Timeline timeline : log.timelines()) {
+                for (Span span : timeline.spans()) {
+                    log.bases(timeline, span)
+                            .findFirst()
+                            .ifPresent(base -> first.add(base.backup().id()));
+                }
+            }
+            return new ChangeBases(first, expiry);
+        }
+
+        /** Without a later base, the changes can still be applied to the first one. */
+        List<Entry> entries() {
+            var entries = new ArrayList<Entry>();
+            expiry.flatMap(ChangeExpiry::held)
+                    .ifPresent(id -> entries.add(new Entry(id.toString(), KeepReason.Safety.LAST_MOMENT, false)));
+            for (Id id : expiry.map(ChangeExpiry::bases).orElse(first)) {
+                entries.add(new Entry(id.toString(), KeepReason.Safety.FOR_CHANGES, first.contains(id)));
+            }
+            return entries;
+        }
+    }
+
+    private final Backups store;
+    private final Map<Id, Snapshot> snapshots;
+    private final Map<Id, Instant> savedAt;
+    private final Instant now;
+    private final List<EvidenceEntry> auditRecords;
+    private final Map<String, List<Backup>> byCluster;
+    private final Map<String, BackupHolds> holds = new HashMap<>();
+    private final Retention retention;
+
+    /**
+     * Reads nothing but the manifests of a few backups that early releases have made.
+     *
+     * @param snapshots all snapshots of the repository
+     * @param savedAt when the storage received each of them
+     * @param cluster whose backups; of all clusters if empty
+     * @param now the time of this machine's clock
+     */
+    public KeepRules(
+            Repository repository,
+            Map<Id, Snapshot> snapshots,
+            Map<Id, Instant> savedAt,
+            Optional<String> cluster,
+            Instant now) {
+        this.store = new Backups(repository);
+        this.snapshots = snapshots;
+        this.savedAt = savedAt;
+        this.now = now;
+        this.auditRecords = EvidenceStore.list(snapshots, Optional.empty());
+        List<Backup> backups = Backups.among(snapshots, cluster);
+        this.byCluster =
+                backups.stream().collect(Collectors.groupingBy(Backup::cluster, TreeMap::new, Collectors.toList()));
+        TrustedTime time = TrustedTime.of(now, backups, savedAt);
+        var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
+        Map<Id, String> uids = unconfirmedUids(time.correctlyDated(backups), store);
+        this.retention = new Retention(
+                backups.stream()
+                        .map(backup -> evidence.candidate(backup, time).withUid(uids.getOrDefault(backup.id(), "")))
+                        .toList(),
+                evidence.references(backups),
+                Retention.DEFAULT_EVIDENCE_KEPT,
+                time);
+    }
+
+    /** The reasons that the listing tells by itself: all but those of recorded changes, and of the arrival in a copy. */
+    public KeepList listed(RetentionPolicy policy) {
+        return list(policy, clusters(), List.of(), Set.of());
+    }
+
+    /** The entries of all rules. */
+    KeepList all(RetentionPolicy policy, Collection<String> clusters, List<ChangeBases> logs, Set<Id> made) {
+        KeepList list = list(policy, clusters, logs, made);
+        return list.with(retention.byArrival(policy, list, arrivals()));
+    }
+
+    /**
+     * The first entry that refuses a removal by ID gives the message.
+     *
+     * @param clusters those whose pins, holds and drills are wanted
+     * @param made the backups that the current run has made
+     */
+    private KeepList list(RetentionPolicy policy, Collection<String> clusters, List<ChangeBases> logs, Set<Id> made) {
+        var entries = new ArrayList<>(retention.byPolicy(policy));
+        var evidence = new EvidenceIndex(auditRecords, TrustedTime.at(now));
+        clusters.forEach(name -> entries.addAll(pinned(evidence, backups(name), certainly(name), now)));
+        clusters.forEach(name -> entries.addAll(held(name, policy).held()));
+        clusters.forEach(name -> entries.addAll(lastStarts(name)));
+        entries.addAll(retention.lastGood());
+        logs.forEach(log -> entries.addAll(log.entries()));
+        clusters.forEach(name -> entries.addAll(held(name, policy).inDoubt(backups(name))));
+        clusters.forEach(name -> entries.addAll(held(name, policy).lastWritten()));
+        made.forEach(id -> entries.add(new Entry(id.toString(), KeepReason.Safety.JUST_MADE, false)));
+        return new KeepList(entries);
+    }
+
+    /**
+     * The pinned backups. An explicit pin refuses a removal by ID.
+     *
+     * @param certainly the time by which a pin has certainly ended, which is before {@code now} while a clock is in doubt
+     */
+    static List<Entry> pinned(EvidenceIndex evidence, List<Backup> backups, Instant certainly, Instant now) {
+        var entries = new ArrayList<Entry>();
+        for (Backup backup : backups) {
+            evidence.pin(backup, certainly)
+                    .ifPresent(pin -> entries.add(new Entry(
+                            backup.id().toString(),
+                            new KeepReason.Pinned(pin),
+                            pin.isExplicit() && pin.isActive(now))));
+        }
+        return entries;
+    }
+
+    /** The backups from which the data of workloads last started. A workload that has failed since then refuses a removal by ID. */
+    private List<Entry> lastStarts(String cluster) {
+        var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), TrustedTime.at(now));
+        List<WorkloadRecord> workloads = DrillHistory.of(evidence).keepingLastStart(certainly(cluster));
+        var entries = new ArrayList<Entry>();
+        for (Backup backup : backups(cluster)) {
+            // Failures come first, so the refusal names one of them.
+            List<WorkloadRecord> started = workloads.stream()
+                    .filter(workload -> workload.lastStartedFrom(backup))
+                    .toList();
+            if (!started.isEmpty()) {
+                entries.add(new Entry(
+                        backup.id().toString(),
+                        new KeepReason.LastStart(
+                                started.stream().map(WorkloadRecord::name).toList()),
+                        started.stream().anyMatch(WorkloadRecord::hasFailed)));
+            }
+        }
+        return entries;
+    }
+
+    /** Since when the recorded changes of a cluster are kept. */
+    Instant keepChangesSince(RetentionPolicy policy, String cluster) {
+        return held(cluster, policy).keepChangesSince(retention.keepChangesSince(policy, cluster));
+    }
+
+    /** The names of the clusters that have backups, sorted. */
+    List<String> clusters() {
+        return List.copyOf(byCluster.keySet());
+    }
+
+    Retention retention() {
+        return retention;
+    }
+
+    private List<Backup> backups(String cluster) {
+        return byCluster.getOrDefault(cluster, List.of());
+    }
+
+    private HeldBackups held(String cluster, RetentionPolicy policy) {
+        return new HeldBackups(holds(cluster), policy);
+    }
+
+    private Instant certainly(String cluster) {
+        return holds(cluster).clock().certainly(now);
+    }
+
+    /** As {@link Backups#holds}, without listing the repository again. */
+    private BackupHolds holds(String cluster) {
+        return holds.computeIfAbsent(cluster, _ -> {
+            TrustedTime time = TrustedTime.of(now, backups(cluster), savedAt);
+            return new BackupHolds(
+                    backups(cluster), time, new EvidenceIndex(auditRecords, time)::isDamaged, store::manifest);
+        });
+    }
+
+    /** When the storage received the backups that are copies. */
+    private Map<String, Instant> arrivals() {
+        return byCluster.values().stream()
+                .flatMap(List::stream)
+                .filter(backup -> !backup.original().equals(backup.id()))
+                .map(Backup::id)
+                .filter(savedAt::containsKey)
+                .collect(Collectors.toMap(Id::toString, savedAt::get));
+    }
+
+    /** The backups that were not taken from the confirmed cluster of their name, with their UIDs, while the newest is one of them. */
+    private static Map<Id, String> unconfirmedUids(List<Backup> backups, Backups store) {
+        var uids = new HashMap<Id, String>();
+        for (List<Backup> named :
+                backups.stream().collect(Collectors.groupingBy(Backup::cluster)).values()) {
+            var history = new ClusterHistory(named, store::manifest);
+            if (history.change().isPresent()) {
+                List<Backup> since = history.sinceConfirmed();
+                since.stream()
+                        .filter(backup -> !history.uid(backup).equals(history.uid(since.getLast())))
+                        .forEach(backup -> uids.put(backup.id(), history.uid(backup)));
+            }
+        }
+        return uids;
+    }
+}
