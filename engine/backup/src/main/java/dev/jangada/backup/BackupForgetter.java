@@ -65,21 +65,17 @@ public final class BackupForgetter {
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
-        Map<Id, Instant> savedAt = repository.snapshots().savedAt();
-        var rules = new KeepRules(repository, snapshots, savedAt, cluster, now);
+        var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), cluster, now);
         List<ChangeBases> bases = ChangeLog.clusters(repository, snapshots).stream()
                 .filter(name -> cluster.isEmpty() || name.equals(cluster.get()))
                 .map(name -> ChangeBases.of(
                         logs.apply(name),
                         Optional.of(ChangeExpiry.plan(repository, name, rules.keepChangesSince(policy, name)))))
                 .toList();
-        RetentionPlan plan = rules.retention()
+        return rules.retention()
                 .removeOthers(
                         rules.all(policy, rules.clusters(), bases, made),
                         bases.stream().flatMap(log -> log.expiry().stream()).toList());
-        new OldBackupPlanner(repository, snapshots, savedAt)
-                .compare(policy, cluster, now, made, bases, rules, plan); // comparison
-        return plan;
     }
 
     /**
@@ -91,8 +87,7 @@ public final class BackupForgetter {
      */
     public RetentionPlan plan(Collection<Backup> named, boolean evenTheLast, Instant now) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
-        Map<Id, Instant> savedAt = repository.snapshots().savedAt();
-        var rules = new KeepRules(repository, snapshots, savedAt, Optional.empty(), now);
+        var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), Optional.empty(), now);
         Set<String> ids = named.stream().map(backup -> backup.id().toString()).collect(Collectors.toSet());
         KeepList list = KeepList.EMPTY;
         // With force, no hold or change log is read, so that a damaged one cannot prevent the removal.
@@ -105,8 +100,6 @@ public final class BackupForgetter {
                     .toList();
             list = rules.all(RetentionPolicy.NONE, clusters, bases, Set.of());
         }
-        new OldBackupPlanner(repository, snapshots, savedAt)
-                .compare(named, evenTheLast, now, logs, rules, list); // comparison
         return rules.retention().removeNamed(list, ids);
     }
 

@@ -59,7 +59,7 @@ public final class KeepRules {
             return new ChangeBases(first, expiry);
         }
 
-        /** Without a later base, the changes can still be applied to the first one. */
+        /** Only a first base refuses a removal by ID: without a later one, the changes are applied to the base before it. */
         List<Entry> entries() {
             var entries = new ArrayList<Entry>();
             expiry.flatMap(ChangeExpiry::held)

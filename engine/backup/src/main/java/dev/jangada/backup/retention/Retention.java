@@ -50,14 +50,12 @@ public record Retention(
     /** Applies the rules of this class at a time that needs no correction. */
     public static KeepList keepList(Collection<RetentionCandidate> backups, RetentionPolicy policy, Instant now) {
         var retention = new Retention(backups, List.of(), DEFAULT_EVIDENCE_KEPT, TrustedTime.at(now));
-        return new KeepList(retention.byPolicy(policy)).with(retention.lastGood());
+        return retention.keepList(policy);
     }
 
     /** The entries of {@link #byPolicy} and {@link #lastGood}. */
     public KeepList keepList(RetentionPolicy policy) {
-        KeepList list = new KeepList(byPolicy(policy)).with(lastGood());
-        OldRetention.compare(this, policy, list); // comparison
-        return list;
+        return new KeepList(byPolicy(policy)).with(lastGood());
     }
 
     /**
@@ -115,12 +113,10 @@ public record Retention(
     public List<KeepList.Entry> byArrival(RetentionPolicy policy, KeepList others, Map<String, Instant> arrivals) {
         List<RetentionCandidate> leaving =
                 backups.stream().filter(backup -> !others.keeps(backup.id())).toList();
-        List<KeepList.Entry> entries = new ArrivalGuard(backups, arrivals)
+        return new ArrivalGuard(backups, arrivals)
                 .kept(leaving, some -> keepList(some, policy, time.clock()).ids()).stream()
                         .map(backup -> new KeepList.Entry(backup.id(), KeepReason.Safety.BY_ARRIVAL, false))
                         .toList();
-        OldRetention.compare(this, policy, others, arrivals, entries); // comparison
-        return entries;
     }
 
     /**

@@ -88,7 +88,6 @@ record VolumeExpiry(
             entries.addAll(earlierData(history, staying));
         }
         var list = new KeepList(entries);
-        OldVolumeExpiry.compare(this, policy, staying, list.with(dumps(list))); // comparison
         return list.with(dumps(list));
     }
 

@@ -47,9 +47,7 @@ public record VolumeForgetter(
     /** Plans the removal of what a retention policy does not keep. */
     public VolumeRemoval plan(RetentionPolicy policy) {
         KeepList list = keepList(policy);
-        VolumeRemoval plan = removing(volume -> !list.keeps(volume.id().toString()), list);
-        OldVolumeExpiry.compare(this, expiry(), policy, plan); // comparison
-        return plan;
+        return removing(volume -> !list.keeps(volume.id().toString()), list);
     }
 
     /**
@@ -65,12 +63,10 @@ public record VolumeForgetter(
                 .filter(entry -> entry.refusesById()
                         || (entry.reason() == KeepReason.Volume.RESTORED && !namedIds.contains(entry.id())))
                 .toList());
-        VolumeRemoval plan = removing(
+        return removing(
                 volume -> !sparing.keeps(volume.id().toString())
                         && (named.contains(volume) || leaving.stream().anyMatch(volume.origin()::belongsTo)),
                 sparing);
-        OldVolumeExpiry.compare(this, expiry(), leaving, named, evenTheLast, plan); // comparison
-        return plan;
     }
 
     private KeepList keepList(RetentionPolicy policy) {
