@@ -201,20 +201,17 @@ public record Retention(
      * @param changes the plans for the change logs
      */
     public RetentionPlan removeOthers(KeepList list, List<ChangeExpiry> changes) {
-        RetentionPlan plan = plan(
-                list::reasons, changes.stream().filter(log -> !log.isEmpty()).toList(), time.clock());
         // Evidence expires by this machine's clock.
-        return has(list, KeepReason.Safety.DOUBTFUL_CLOCK) && !has(list, KeepReason.Safety.NO_RULE)
-                ? new RetentionPlan(plan.kept(), plan.removed(), List.of(), plan.changes())
-                : plan;
-    }
-
-    private static boolean has(KeepList list, KeepReason reason) {
-        return list.entries().stream().anyMatch(entry -> entry.reason().equals(reason));
+        boolean isClockInDoubt =
+                list.entries().stream().anyMatch(entry -> entry.reason() == KeepReason.Safety.DOUBTFUL_CLOCK);
+        return plan(
+                list::reasons,
+                isClockInDoubt ? List.of() : removedProofs(list.ids()),
+                changes.stream().filter(log -> !log.isEmpty()).toList());
     }
 
     /**
-     * Plans the removal of single backups.
+     * Plans the removal of single backups. No evidence expires with them, because the list need not tell whether a clock is in doubt.
      *
      * @param ids the complete IDs of their snapshots
      * @throws Problem with {@link ExitCode#REFUSED} if an entry of the list refuses that
@@ -230,7 +227,7 @@ public record Retention(
                         });
             }
         }
-        return plan(id -> ids.contains(id) ? List.of() : List.of(KeepReason.Safety.NOT_NAMED), List.of(), time.now());
+        return plan(id -> ids.contains(id) ? List.of() : List.of(KeepReason.Safety.NOT_NAMED), List.of(), List.of());
     }
 
     private List<List<RetentionCandidate>> clustersByUid() {
@@ -246,7 +243,8 @@ public record Retention(
                 .collect(Collectors.groupingBy(RetentionCandidate::cluster, TreeMap::new, Collectors.toList()));
     }
 
-    private RetentionPlan plan(Function<String, List<KeepReason>> reasonsOf, List<ChangeExpiry> changes, Instant now) {
+    private RetentionPlan plan(
+            Function<String, List<KeepReason>> reasonsOf, List<String> removedEvidence, List<ChangeExpiry> changes) {
         var stay = new ArrayList<RetentionPlan.Kept>();
         var go = new ArrayList<RetentionCandidate>();
         clusters()
@@ -259,8 +257,7 @@ public record Retention(
                         stay.add(new RetentionPlan.Kept(backup, reasons));
                     }
                 }));
-        var ids = stay.stream().map(one -> one.backup().id()).collect(Collectors.toSet());
-        return new RetentionPlan(stay, go, removedProofs(ids, now), changes);
+        return new RetentionPlan(stay, go, removedEvidence, changes);
     }
 
     /**
@@ -268,7 +265,8 @@ public record Retention(
      * kind. The newest good evidence of each kind is kept for ever for each cluster, to answer when a restore was last
      * tested.
      */
-    private List<String> removedProofs(Set<String> keptBackups, Instant now) {
+    private List<String> removedProofs(Set<String> keptBackups) {
+        Instant now = time.clock();
         var current = TrustedTime.at(now);
         Instant since = evidenceKept.before(now.atZone(java.time.ZoneOffset.UTC));
         var seen = new HashSet<List<String>>();
