@@ -56,6 +56,7 @@ enum BackupCommandMessage implements Message {
     HEAD_RESTORED,
     HEAD_ETCD,
     HEAD_TAGS,
+    HEAD_KEPT,
     HEAD_OBJECTS,
     HEAD_SIZE,
     HEAD_REVISION,

@@ -157,7 +157,9 @@ final class BackupForgetCommand implements Callable<Integer> {
             boolean isUnnamed = kept.reasons().equals(List.of(KeepReason.Safety.NOT_NAMED));
             if (!isUnnamed) {
                 terminal.paragraph(terminal.text(
-                        BackupCommandMessage.PLAN_KEEP, line(kept.backup()), reasons(terminal.locale(), kept)));
+                        BackupCommandMessage.PLAN_KEEP,
+                        line(kept.backup()),
+                        KeepReason.join(kept.reasons(), terminal.locale())));
             }
         }
         plan.removed().forEach(removed -> terminal.say(BackupCommandMessage.PLAN_REMOVE, line(removed)));
@@ -183,18 +185,31 @@ final class BackupForgetCommand implements Callable<Integer> {
                         BackupCommandMessage.PLAN_HOLD, Terminal.printable(cluster), Holds.describe(hold, hints)))));
     }
 
-    /** One line for each volume. */
+    /** A line for what each volume keeps, and one for what it loses. */
     private void volumes(ForgetBackups forget) {
         Terminal terminal = jangada.terminal();
-        Map<VolumeName, Long> kept = count(forget.volumes().kept());
-        count(forget.volumes().removed())
+        VolumeRemoval plan = forget.volumes();
+        if (!forget.isByIds()) {
+            plan.keptByVolume()
+                    .forEach((name, kept) -> terminal.paragraph(terminal.text(
+                            VolumeDataMessage.PLAN_VOLUMES_KEPT,
+                            kept.backups(),
+                            name,
+                            kept.reasonsIn(terminal.locale()))));
+        }
+        Map<VolumeName, Long> kept = count(plan.kept());
+        count(plan.removed())
                 .forEach((name, removed) ->
                         terminal.say(VolumeDataMessage.PLAN_VOLUMES, removed, name, kept.getOrDefault(name, 0L)));
-        forget.sparedVolumes()
-                .forEach(volume -> terminal.say(
-                        forget.isNeeded(volume) ? VolumeDataMessage.PLAN_NEEDED_KEPT : VolumeDataMessage.PLAN_LAST_KEPT,
-                        volume.name(),
-                        volume.id().brief()));
+        for (VolumeBackup volume : forget.sparedVolumes()) {
+            boolean needsForce = plan.reasons().refusesById(volume.id().toString());
+            terminal.paragraph(terminal.text(
+                    forget.isNeeded(volume) ? VolumeDataMessage.PLAN_NEEDED_KEPT : VolumeDataMessage.PLAN_LAST_KEPT,
+                    volume.name(),
+                    KeepReason.join(plan.reasons(volume), terminal.locale()),
+                    volume.id().brief(),
+                    needsForce ? 1 : 0));
+        }
     }
 
     private static Map<VolumeName, Long> count(List<VolumeBackup> volumes) {
@@ -212,8 +227,25 @@ final class BackupForgetCommand implements Callable<Integer> {
         return backup.isPart() ? line + "  " + jangada.terminal().text(BackupCommandMessage.HOLDS_PART) : line;
     }
 
-    private static String reasons(Locale locale, RetentionPlan.Kept kept) {
-        return kept.reasons().stream().map(reason -> reason.in(locale)).collect(Collectors.joining("; "));
+    /** Scripts compare the released field {@code reasons}, which has only the reasons of the first rank. */
+    private static List<KeepReason> mainReasons(List<KeepReason> all) {
+        int first = all.stream().mapToInt(BackupForgetCommand::rank).min().orElseThrow();
+        return all.stream().filter(reason -> rank(reason) == first).toList();
+    }
+
+    private static int rank(KeepReason reason) {
+        return switch (reason) {
+            case KeepReason.Safety.NO_RULE -> 0;
+            case KeepReason.Counted _, KeepReason.Within _, KeepReason.Tagged _ -> 1;
+            case KeepReason.Safety.MISDATED, KeepReason.Safety.LAST_VERIFIED -> 1;
+            case KeepReason.Safety.LAST_COMPLETE, KeepReason.Safety.LAST_AT_ALL -> 2;
+            case KeepReason.Pinned _, KeepReason.Held _ -> 3;
+            case KeepReason.Safety.DOUBTFUL_CLOCK -> 4;
+            case KeepReason.Safety.LAST_WRITTEN -> 5;
+            case KeepReason.LastStart _ -> 6;
+            case KeepReason.Safety.LAST_MOMENT -> 7;
+            case KeepReason.Safety _, KeepReason.Volume _ -> 8;
+        };
     }
 
     private void json(ForgetBackups forget) throws IOException {
@@ -222,14 +254,21 @@ final class BackupForgetCommand implements Callable<Integer> {
         ObjectNode json = BackupJson.document().put("dryRun", dryRun.isOn());
         var kept = json.putArray("kept");
         for (RetentionPlan.Kept each : plan.kept()) {
-            var reasons = kept.addObject().put("id", each.backup().id()).putArray("reasons");
-            each.reasons().forEach(reason -> reasons.add(reason.in(Locale.ENGLISH)));
+            ObjectNode entry = kept.addObject().put("id", each.backup().id());
+            var reasons = entry.putArray("reasons");
+            mainReasons(each.reasons()).forEach(reason -> reasons.add(reason.in(Locale.ENGLISH)));
+            BackupJson.addReasons(entry, each.reasons());
         }
         var removed = json.putArray("removed");
         plan.removed().forEach(each -> removed.add(each.id()));
         json.put("removedEvidence", plan.removedEvidence().size());
         volumes.removed()
                 .forEach(volume -> json.withArrayProperty("removedVolumes").add(VolumeDataJson.of(volume)));
+        for (VolumeBackup volume : forget.isByIds() ? forget.sparedVolumes() : volumes.kept()) {
+            ObjectNode entry = VolumeDataJson.of(volume);
+            BackupJson.addReasons(entry, volumes.reasons(volume));
+            json.withArrayProperty("keptVolumes").add(entry);
+        }
         for (ChangeExpiry log : plan.changes()) {
             ObjectNode changes = json.withArrayProperty("changes").addObject().put("cluster", log.cluster());
             var expired =

@@ -5,8 +5,11 @@ import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.source.SelectionArguments;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Backups as JSON. */
@@ -34,6 +37,16 @@ final class BackupJson {
     static void addPin(ObjectNode json, Optional<Pin> pin) {
         json.put("pinned", pin.isPresent());
         pin.flatMap(Pin::until).ifPresent(end -> json.put("pinnedUntil", end.toString()));
+    }
+
+    /** Adds the reasons to keep something: in English, and in the same order as stable codes. */
+    static void addReasons(ObjectNode json, List<KeepReason> reasons) {
+        var words = json.putArray("keepReasons");
+        var codes = json.putArray("keepReasonCodes");
+        for (KeepReason reason : reasons) {
+            words.add(reason.in(Locale.ENGLISH));
+            codes.add(reason.code());
+        }
     }
 
     static ObjectNode document() {

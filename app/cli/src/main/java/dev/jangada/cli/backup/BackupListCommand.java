@@ -8,6 +8,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TagName;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
@@ -22,6 +23,7 @@ import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.browse.Flaw;
+import dev.jangada.operations.browse.KeptBackups;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -75,14 +77,15 @@ final class BackupListCommand implements Callable<Integer> {
             BackupListing listing = backups.list(whose);
             listing.damaged().forEach(terminal::warn);
             listing.vanished().problem(backups.cluster().hints()::command).ifPresent(terminal::warn);
+            Optional<KeptBackups> kept = backups.kept(listing, wide ? KeptBackups.Depth.ALL : KeptBackups.Depth.LISTED);
             if (output.isJson()) {
-                json(backups, listing);
+                json(backups, listing, kept);
             } else if (listing.backups().isEmpty()) {
                 printNone(jangada, use, repository.location(), whose, listing.clusters());
             } else if (shown(listing).isEmpty()) {
                 terminal.note(BackupCommandMessage.NO_BACKUPS_TAGGED, tag);
             } else {
-                text(backups, listing);
+                text(backups, listing, kept);
             }
         }
         return 0;
@@ -92,7 +95,7 @@ final class BackupListCommand implements Callable<Integer> {
         return tag == null ? listing.backups() : new TagName(tag).among(listing.backups());
     }
 
-    private void text(BrowseRepository backups, BackupListing listing) {
+    private void text(BrowseRepository backups, BackupListing listing, Optional<KeptBackups> kept) {
         List<Backup> found = shown(listing);
         Terminal terminal = jangada.terminal();
         // Most repositories have no partial backups, and need no column for them.
@@ -143,15 +146,41 @@ final class BackupListCommand implements Callable<Integer> {
         if (hasCopies) {
             head.add(1, terminal.text(BackupCommandMessage.HEAD_ORIGINAL));
         }
-        table.row(head);
+        var rows = new ArrayList<List<String>>(List.of(head));
+        var reasons = new ArrayList<>(List.of(terminal.text(BackupCommandMessage.HEAD_KEPT)));
         for (Backup backup : found) {
-            List<String> row = row(backups, listing, backup, drills, some);
+            List<String> row = row(backups, listing, backup, drills, some, kept);
             if (hasCopies) {
                 row.add(1, backup.copiedFrom().map(Id::brief).orElse("-"));
             }
-            table.row(row);
+            rows.add(row);
+            reasons.add(kept.map(known -> known.reasons(backup).isEmpty()
+                            ? "-"
+                            : KeepReason.join(known.reasons(backup), terminal.locale()))
+                    .orElse("?"));
         }
+        if (wide) {
+            // The table would align this text to the right, like the numbers before it.
+            int width = reasons.stream().mapToInt(String::length).max().orElseThrow();
+            for (int i = 0; i < rows.size(); i++) {
+                rows.get(i)
+                        .add(reasons.get(i) + " ".repeat(width - reasons.get(i).length()));
+            }
+        }
+        rows.forEach(table::row);
         terminal.print(table);
+    }
+
+    /** The tags of a backup, with its pin and, unless they have a column, the unusual reasons to keep it. */
+    private String tags(BackupListing listing, Backup backup, Optional<KeptBackups> kept) {
+        Terminal terminal = jangada.terminal();
+        var notes = new ArrayList<String>();
+        listing.pin(backup).ifPresent(pin -> notes.add(pinned(terminal, pin)));
+        if (!wide) {
+            kept.ifPresent(known -> known.unusual(backup).forEach(reason -> notes.add(reason.in(terminal.locale()))));
+        }
+        String tags = String.join(",", backup.tags());
+        return notes.isEmpty() ? tags : (tags + " (" + String.join("; ", notes) + ")").strip();
     }
 
     private static String pinned(Terminal terminal, Pin pin) {
@@ -169,7 +198,12 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     private List<String> row(
-            BrowseRepository backups, BackupListing listing, Backup backup, DrillHistory drills, boolean some) {
+            BrowseRepository backups,
+            BackupListing listing,
+            Backup backup,
+            DrillHistory drills,
+            boolean some,
+            Optional<KeptBackups> kept) {
         EvidenceIndex evidence = listing.evidence();
         Terminal terminal = jangada.terminal();
         var row = new ArrayList<>(List.of(
@@ -200,11 +234,7 @@ final class BackupListCommand implements Callable<Integer> {
                             : terminal.text(VolumeDataMessage.RUN_INCOMPLETE, run.volumes()))
                     .orElse("-"));
         }
-        row.add((String.join(",", backup.tags())
-                        + listing.pin(backup)
-                                .map(pin -> " (" + pinned(terminal, pin) + ")")
-                                .orElse(""))
-                .strip());
+        row.add(tags(listing, backup, kept));
         if (wide) {
             try {
                 BackupManifest manifest = backups.manifest(backup);
@@ -236,7 +266,7 @@ final class BackupListCommand implements Callable<Integer> {
         return jangada.terminal().text(is ? BackupCommandMessage.YES : BackupCommandMessage.NO);
     }
 
-    private void json(BrowseRepository backups, BackupListing listing) throws IOException {
+    private void json(BrowseRepository backups, BackupListing listing, Optional<KeptBackups> kept) throws IOException {
         EvidenceIndex evidence = listing.evidence();
         ObjectNode json = BackupJson.document();
         var list = json.putArray("backups");
@@ -245,6 +275,8 @@ final class BackupListCommand implements Callable<Integer> {
             ObjectNode each = BackupJson.of(backup);
             addFlaws(each, listing.condition(backup));
             BackupJson.addPin(each, listing.pin(backup));
+            kept.ifPresent(
+                    known -> BackupJson.addReasons(each.put("held", known.isHeld(backup)), known.reasons(backup)));
             evidence.verification(backup).ifPresent(entry -> each.put("verified", entry.good()));
             evidence.restore(backup)
                     .ifPresent(entry -> each.put("restored", entry.verdict().word()));

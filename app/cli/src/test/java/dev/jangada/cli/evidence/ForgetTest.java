@@ -9,10 +9,14 @@ import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.Evidence.Verdict;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.cli.CliResult;
 import dev.jangada.kube.model.Json;
 import dev.jangada.repository.Repository;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,6 +71,48 @@ class ForgetTest {
         assertThat(left()).hasSize(3);
         assertThat(forget("--yes").code()).isZero();
         assertThat(left()).containsExactly(verified, newest);
+    }
+
+    @Test
+    void thePlanAndTheListSayWhyABackupStays() throws Exception {
+        Instant time = Instant.parse("2026-10-02T03:00:00Z");
+        var hold = new Hold(Hold.ETCD, HoldReason.UNREAD, time, Optional.of(Hold.Copy.at(time, 1)));
+        planted.backup(
+                "production",
+                "2026-10-04T03:00:00Z",
+                true,
+                Optional.empty(),
+                List.of(NumberTag.SEQUENCE.of(1), hold.tag()));
+        assertThat(planted.run("backup", "pin", older).code()).isZero();
+        String held = "held: " + hold.why();
+
+        assertThat(forget("--keep-daily", "3", "--dry-run").out().replaceAll("\\s+", " "))
+                .contains("production daily; pinned; " + held);
+        JsonNode plan = Json.mapper()
+                .readTree(forget("--keep-daily", "3", "--dry-run", "-o", "json").out());
+        assertThat(plan.at("/kept/2/keepReasons"))
+                .extracting(JsonNode::asText)
+                .containsExactly("daily", "pinned", held);
+        assertThat(plan.at("/kept/2/keepReasonCodes"))
+                .extracting(JsonNode::asText)
+                .containsExactly("daily", "pinned", "held");
+
+        List<String> lines = planted.run("backup", "list").out().lines().toList();
+        assertThat(lines.get(1)).endsWith("(newest verified)");
+        assertThat(lines.get(2)).endsWith("(pinned; " + held + ")");
+        assertThat(lines.subList(3, 5)).noneMatch(line -> line.contains("("));
+        assertThat(planted.run("backup", "list", "--lang", "pt-BR").out()).contains("(fixado; retido: ");
+        lines = planted.run("backup", "list", "--wide").out().lines().toList();
+        int column = lines.getFirst().indexOf("WHY KEPT");
+        assertThat(lines.stream().skip(1).map(line -> line.substring(column)))
+                .containsExactly(
+                        "newest verified", "pinned; " + held, "-", "last; newest with all objects; created last");
+        JsonNode list = Json.mapper()
+                .readTree(planted.run("backup", "list", "-o", "json").out());
+        assertThat(list.findValues("held")).extracting(JsonNode::asBoolean).containsExactly(false, true, false, false);
+        assertThat(list.at("/backups/1/keepReasonCodes"))
+                .extracting(JsonNode::asText)
+                .containsExactly("pinned", "held");
     }
 
     @Test

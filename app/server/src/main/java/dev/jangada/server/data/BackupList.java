@@ -11,6 +11,7 @@ import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.browse.BackupListing;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.browse.KeptBackups;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public record BackupList(
         EvidenceIndex index = listing.evidence();
         DrillHistory drills = DrillHistory.of(index);
         BackupSizes.Known known = sizes.of(stored, found.reversed());
+        Optional<KeptBackups> kept = stored.kept(listing, KeptBackups.Depth.LISTED);
         List<ListedBackup> listed = found.reversed().stream()
                 .map(backup -> new ListedBackup(
                         backup,
@@ -56,6 +58,7 @@ public record BackupList(
                         known.bytes(backup),
                         listing.time().isMisdated(backup.id(), backup.time()),
                         listing.pin(backup),
+                        kept.map(all -> all.reasons(backup)).orElse(List.of()),
                         drills.failureOf(backup)))
                 .toList();
         return new BackupList(

@@ -3,8 +3,10 @@ package dev.jangada.server.data;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -15,6 +17,7 @@ import java.util.OptionalLong;
  * @param restore the newest restore from it
  * @param bytes the size of its objects and its snapshot of etcd; empty if its manifest cannot be read, or was not
  * @param isMisdated whether it was made with a clock that was ahead
+ * @param keepReasons why it stays, as far as the list of backups tells
  * @param failedDrill the drill that it has failed, unless it has passed one since
  */
 public record ListedBackup(
@@ -24,6 +27,7 @@ public record ListedBackup(
         OptionalLong bytes,
         boolean isMisdated,
         Optional<Pin> pin,
+        List<KeepReason> keepReasons,
         Optional<EvidenceEntry> failedDrill) {
 
     public BackupState state() {

@@ -59,6 +59,7 @@ class NightTest {
                 OptionalLong.of(1),
                 false,
                 Optional.empty(),
+                List.of(),
                 Optional.empty());
     }
 

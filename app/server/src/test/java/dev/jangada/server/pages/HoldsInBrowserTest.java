@@ -45,7 +45,7 @@ class HoldsInBrowserTest {
         SampleCluster sample = SampleCluster.lost(folder);
         Files.writeString(folder.resolve("jangada.yaml"), "volumes: true\n", StandardOpenOption.APPEND);
         String good = backUp(sample, FULL_BYTES);
-        backUp(sample, 0);
+        String empty = backUp(sample, 0);
 
         try (PageServer server = PageServer.start(0, sample.served(), (name, link) -> links.add(link));
                 Chromium browser = Chromium.start(profile)) {
@@ -54,7 +54,14 @@ class HoldsInBrowserTest {
             tab.await("1 hold keeps 20");
             Looks.inBothLanguages(tab, server.address() + "/backups?", "backups-with-hold");
             assertThat(tab.heading()).contains("partial");
-            assertThat(tab.text()).contains("less than a tenth", "jangada backup create --accept shop/db");
+            assertThat(tab.text())
+                    .contains(
+                            "less than a tenth", "jangada backup create --accept shop/db", "Why kept: daily; weekly; ");
+
+            Looks.inBothLanguages(tab, server.address() + "/backups/remove?", "remove-with-hold");
+            assertThat(tab.text()).contains("shop/db, 2 backups", "held: less than a tenth");
+            Looks.inBothLanguages(tab, server.address() + "/backups/" + empty + "?", "backup-with-reasons");
+            assertThat(tab.text()).contains("Why it is kept", "newest with all objects");
 
             Looks.inBothLanguages(tab, server.address() + "/volumes?", "volumes-with-hold");
             assertThat(tab.heading()).startsWith("0 of 1 volume");

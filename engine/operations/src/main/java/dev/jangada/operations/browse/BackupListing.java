@@ -18,6 +18,7 @@ import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeHolds;
@@ -26,9 +27,11 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -41,6 +44,7 @@ public final class BackupListing {
     private final Backups store;
     private final List<Backup> backups;
     private final List<VolumeRuns.Entry> runs;
+    private final Map<Id, Instant> savedAt;
     private final TrustedTime time;
     private final EvidenceIndex evidence;
     private @Nullable OpenDamage damage;
@@ -50,7 +54,8 @@ public final class BackupListing {
         this.catalog = RepositoryCatalog.of(store.repository());
         this.backups = catalog.backups(cluster);
         this.runs = catalog.runs(cluster);
-        this.time = store.time(backups);
+        this.savedAt = store.repository().snapshots().savedAt();
+        this.time = TrustedTime.of(store.repository().clock().instant(), backups, savedAt);
         this.evidence = new EvidenceIndex(catalog.auditRecords(cluster), time);
     }
 
@@ -216,6 +221,10 @@ public final class BackupListing {
                 catalog.auditRecords(Optional.of(cluster)),
                 Optional.of(maxAge),
                 clock.instant());
+    }
+
+    Map<Id, Instant> savedAt() {
+        return savedAt;
     }
 
     RepositoryCatalog catalog() {

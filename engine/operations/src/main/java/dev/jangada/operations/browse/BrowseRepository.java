@@ -56,6 +56,16 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
         return new BackupListing(store(), name);
     }
 
+    /** Finds why the backups of a listing stay. If that fails, this warns and returns nothing, so that they can still be listed. */
+    public Optional<KeptBackups> kept(BackupListing listing, KeptBackups.Depth depth) {
+        try {
+            return Optional.of(new KeptBackups(cluster, listing, depth));
+        } catch (Problem unreadable) {
+            cluster.notices().warn(unreadable);
+            return Optional.empty();
+        }
+    }
+
     /**
      * The backup with an ID, the beginning of one, or {@code latest}.
      *

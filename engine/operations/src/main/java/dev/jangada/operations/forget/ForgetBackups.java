@@ -268,6 +268,11 @@ public final class ForgetBackups {
         return volumes.reasons(volume).contains(KeepReason.Volume.RESTORED);
     }
 
+    /** Whether the plan removes what a user has named, not what a policy does not keep. */
+    public boolean isByIds() {
+        return !request.ids().isEmpty();
+    }
+
     /** Whether nothing is removed that a user knows of. */
     public boolean isEmpty() {
         return backups.isEmpty() && volumes.removed().isEmpty();

@@ -9,6 +9,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.retention.KeepReason;
@@ -16,6 +17,9 @@ import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.browse.KeptBackups;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.drill.StoredDrills;
 import dev.jangada.operations.forget.ForgetBackups.Request;
@@ -34,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -137,6 +142,47 @@ class ReasonsToKeepTest {
         assertThat(codes(plan(named(first.id()).withForce(true)), wiki)).containsExactly("restored");
         assertThat(codes(plan(named(wiki.id())), wiki)).containsExactly("newest-complete-volume");
         assertThat(plan(named(wiki.id()).withForce(true)).volumes().removed()).containsExactly(wiki);
+    }
+
+    @Test
+    void aListShowsTheReasonsOfThePlanAndMakesNoRequestForThem() {
+        Backup base = stored.backUp(0);
+        stored.recordUpTo(1);
+        Backup held = stored.backUp(12);
+        var hold = new Hold(Hold.ETCD, HoldReason.UNREAD, night(13), Optional.of(Hold.Copy.at(held.time(), 1)));
+        Backup newest = stored.backUp(20, NumberTag.SEQUENCE.of(1), hold.tag(), new UidTag("uid", true).text());
+        var browse = new BrowseRepository(stored.withSettings("retention:\n  keepLast: 1\n"), stored.repository());
+        BackupListing listing = browse.list(Optional.of(CLUSTER));
+        var requests = new CopyOnWriteArrayList<String>();
+        stored.beforeCall((name, argument) -> requests.add(name + " " + argument));
+
+        KeptBackups listed = browse.kept(listing, KeptBackups.Depth.LISTED).orElseThrow();
+
+        assertThat(requests).isEmpty();
+        assertThat(listed.unusual(held)).containsExactly(new KeepReason.Held(hold));
+        assertThat(listed.unusual(newest)).isEmpty();
+        assertThat(listed.reasons(newest))
+                .extracting(KeepReason::code)
+                .containsExactly("last", "newest-complete", "created-last");
+        KeptBackups all = browse.kept(listing, KeptBackups.Depth.ALL).orElseThrow();
+        assertThat(Stream.of(newest, held, base).map(all::reasons))
+                .containsExactlyElementsOf(plan(Request.byPolicy(KEEP_ONE)).backups().kept().stream()
+                        .map(RetentionPlan.Kept::reasons)
+                        .toList());
+    }
+
+    @Test
+    void aListDoesNotApplyTheRulesToAnotherCluster() {
+        stored.backUp(0);
+        Id other = incompleteBackupOfAnotherCluster();
+        var browse = new BrowseRepository(stored.withSettings("retention:\n  keepLast: 1\n"), stored.repository());
+        BackupListing listing = browse.list(Optional.empty());
+
+        assertThat(browse.kept(listing, KeptBackups.Depth.LISTED)
+                        .orElseThrow()
+                        .reasons(browse.find(other.toString(), true)))
+                .extracting(KeepReason::code)
+                .containsExactly("newest", "created-last");
     }
 
     @Test

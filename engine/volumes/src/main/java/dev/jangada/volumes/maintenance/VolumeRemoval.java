@@ -7,8 +7,14 @@ import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A plan to remove volume backups. Changes nothing by itself.
@@ -45,6 +51,31 @@ public record VolumeRemoval(
     /** Why a volume backup stays. */
     public List<KeepReason> reasons(VolumeBackup volume) {
         return reasons.reasons(volume.id().toString());
+    }
+
+    /** For each volume that keeps backups, how many of them each reason keeps. */
+    public SortedMap<VolumeName, KeptVolume> keptByVolume() {
+        var byVolume = new TreeMap<VolumeName, KeptVolume>();
+        kept.stream().collect(Collectors.groupingBy(VolumeBackup::name)).forEach((name, own) -> {
+            var counts = new LinkedHashMap<KeepReason, Integer>();
+            own.reversed().forEach(volume -> reasons(volume).forEach(reason -> counts.merge(reason, 1, Integer::sum)));
+            byVolume.put(name, new KeptVolume(own.size(), counts));
+        });
+        return byVolume;
+    }
+
+    /**
+     * The backups of one volume that stay.
+     *
+     * @param counts how many of them each reason keeps
+     */
+    public record KeptVolume(int backups, Map<KeepReason, Integer> counts) {
+        /** The reasons in one line, with their counts unless there is only one backup. */
+        public String reasonsIn(Locale locale) {
+            return counts.entrySet().stream()
+                    .map(count -> count.getKey().in(locale) + (backups == 1 ? "" : " (" + count.getValue() + ")"))
+                    .collect(Collectors.joining("; "));
+        }
     }
 
     /** Whether nothing is removed. */

@@ -18,6 +18,7 @@ public enum VolumeDataMessage implements Message {
     CAT_ON_TERMINAL,
     CAT_WHICH_FILE,
     PLAN_VOLUMES,
+    PLAN_VOLUMES_KEPT,
     PLAN_LAST_KEPT,
     FORGET_VOLUMES_ASK,
     VOLUMES_FORGOTTEN,

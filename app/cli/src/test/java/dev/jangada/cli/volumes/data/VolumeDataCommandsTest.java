@@ -399,7 +399,16 @@ class VolumeDataCommandsTest {
 
     @Test
     void aNamedBackupTakesItsVolumesAlongExceptTheLastOnes() {
-        assertThat(fixture.must("backup", "forget", ids.get(1), "--yes")).contains("keep    the data of " + WIKI);
+        assertThat(fixture.must("backup", "forget", "--keep-last", "1", "--dry-run")
+                        .replaceAll("\\s+", " "))
+                .contains("keep 1 volume backup of " + WIKI + ": last; newest complete; ");
+        JsonNode plan = json(fixture.must("backup", "forget", ids.get(1), "--dry-run", "-o", "json"));
+        assertThat(plan.path("keptVolumes")).hasSize(1);
+        assertThat(plan.at("/keptVolumes/0/keepReasonCodes"))
+                .extracting(JsonNode::asText)
+                .contains("newest-complete-volume", "restored");
+        assertThat(fixture.must("backup", "forget", ids.get(1), "--yes").replaceAll("\\s+", " "))
+                .contains("keep the data of " + WIKI + ": newest complete; ", "add --force and name its ID: ");
 
         assertThat(listed(UPLOADS)).containsExactly(in(UPLOADS, 0), in(UPLOADS, 2));
         assertThat(listed(WIKI)).hasSize(2);

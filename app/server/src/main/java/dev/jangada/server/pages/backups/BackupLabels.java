@@ -6,6 +6,7 @@ import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.Flaw;
@@ -13,6 +14,7 @@ import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
+import java.util.List;
 
 /** The marks and words of the states of a backup. */
 public final class BackupLabels {
@@ -45,8 +47,23 @@ public final class BackupLabels {
         return Html.all(state, flaws(backup.condition()));
     }
 
-    /** For how long a backup is pinned. */
-    static Html pin(LocaleFormat format, Pin pin) {
+    /** The pin of a backup, and the other reasons why it stays. */
+    static Html kept(LocaleFormat format, ListedBackup backup) {
+        List<KeepReason> others = backup.keepReasons().stream()
+                .filter(reason ->
+                        !(reason instanceof KeepReason.Pinned) || backup.pin().isEmpty())
+                .toList();
+        return Html.all(
+                backup.pin().map(pin -> Html.all(tag("br"), tag("span.small", pin(format, pin)))),
+                when(
+                        !others.isEmpty(),
+                        tag("br"),
+                        tag(
+                                "span.small.quiet",
+                                text(BackupsMessage.KEPT_AS, KeepReason.join(others, format.locale())))));
+    }
+
+    private static Html pin(LocaleFormat format, Pin pin) {
         return pin.until()
                 .map(end -> text(BackupsMessage.PINNED_UNTIL, format.moment(end)))
                 .orElseGet(() -> text(BackupsMessage.PINNED));

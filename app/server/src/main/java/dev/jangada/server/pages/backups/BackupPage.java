@@ -37,6 +37,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.Flaw;
+import dev.jangada.operations.browse.KeptBackups;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.BackupDetails;
@@ -149,6 +150,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                 doneWithIt(format, details),
                 verification(context, backup, details.bytes(), activity),
                 details.manifest().map(manifest -> kinds(format, backup, manifest)),
+                whyKept(format, details),
                 pins.html(context, backup, details.listing().pin(backup)),
                 remove(backup),
                 command(data.commandLine("backup", "show", backup.id().brief())));
@@ -197,6 +199,19 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                                 context,
                                 Role.RESTORE,
                                 data.commandLine("backup", "verify", backup.id().brief())));
+    }
+
+    /** Nothing if the reasons cannot be read; the section about the removal then says why. */
+    private Html whyKept(LocaleFormat format, BackupDetails details) {
+        return Html.all(data.browse()
+                .kept(details.listing(), KeptBackups.Depth.ALL)
+                .map(kept -> kept.reasons(details.backup()))
+                .map(reasons -> section(
+                        "why-kept",
+                        BackupsMessage.WHY_KEPT,
+                        reasons.isEmpty()
+                                ? p(BackupsMessage.NOT_KEPT)
+                                : bullets(reasons, reason -> reason.in(format.locale())))));
     }
 
     private Html remove(Backup backup) {

@@ -217,7 +217,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                                 !backup.backup().tags().isEmpty(),
                                 tag("br"),
                                 tag("b.tags", String.join(", ", backup.backup().tags()))),
-                        backup.pin().map(pin -> Html.all(tag("br"), tag("span.small", BackupLabels.pin(format, pin)))),
+                        BackupLabels.kept(format, backup),
                         when(backup.isMisdated(), tag("br"), Mark.WARN.with(BackupsMessage.MISDATED)),
                         backup.restore()
                                 .map(restore -> Html.all(

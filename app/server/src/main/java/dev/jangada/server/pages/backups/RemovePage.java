@@ -30,6 +30,7 @@ import dev.jangada.server.login.AuditLog;
 import dev.jangada.server.login.Role;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,7 @@ record RemovePage(ClusterData data, AuditLog log) {
                         p(text(BackupsMessage.VOLUMES_REMOVED, volumes.removed().size()))),
                 number == 0 ? Html.NONE : confirm(context, one, plan, digest(plan, volumes), same),
                 kept(format, plan),
+                keptVolumes(format, forget),
                 context.may(Role.ADMIN) ? command(same) : Html.NONE);
         return hasChanged ? page.withStatus(CONFLICT) : page;
     }
@@ -158,9 +160,30 @@ record RemovePage(ClusterData data, AuditLog log) {
                                         kept,
                                         one -> tr(
                                                 rowHead(backup(format, one.backup())),
-                                                td(one.reasons().stream()
-                                                        .map(reason -> reason.in(format.locale()))
-                                                        .collect(Collectors.joining("; ")))))));
+                                                td(KeepReason.join(one.reasons(), format.locale()))))));
+    }
+
+    /** The volume data that stays although its backup is named; for the rules, all that stays. */
+    private static Html keptVolumes(LocaleFormat format, ForgetBackups forget) {
+        VolumeRemoval plan = forget.volumes();
+        var rows = new ArrayList<Html>();
+        if (forget.isByIds()) {
+            forget.sparedVolumes()
+                    .forEach(volume -> rows.add(tr(
+                            rowHead(volume.name().toString()),
+                            td(KeepReason.join(plan.reasons(volume), format.locale())))));
+        } else {
+            plan.keptByVolume()
+                    .forEach((name, kept) -> rows.add(tr(
+                            rowHead(text(BackupsMessage.BACKUPS_OF_VOLUME, name.toString(), kept.backups())),
+                            td(kept.reasonsIn(format.locale())))));
+        }
+        return rows.isEmpty()
+                ? Html.NONE
+                : sheet(
+                        "kept-volumes",
+                        BackupsMessage.VOLUMES_KEPT,
+                        table(columns(BackupsMessage.HEAD_VOLUME, BackupsMessage.HEAD_WHY), rows));
     }
 
     /** A hash of the plan, to detect that it changed after the user saw it. */
