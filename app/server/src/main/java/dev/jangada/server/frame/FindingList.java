@@ -10,6 +10,7 @@ import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.status.NextStep;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.problem.Problem;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import java.util.List;
@@ -31,6 +32,11 @@ public final class FindingList {
                                 mark(finding).icon(),
                                 tag("div", Sentences.headed(format.text(finding.sentence()))),
                                 finding.next().map(step -> nextStep(step)))));
+    }
+
+    /** A problem in the form of a finding, for a page that reads no status. */
+    public static Html failure(LocaleFormat format, Problem problem) {
+        return tag("ul.todo", tag("li", Mark.BAD.icon(), tag("div", p(format.text(problem)))));
     }
 
     /** The warning that the newest backups were taken from another cluster; nothing if they were not. */

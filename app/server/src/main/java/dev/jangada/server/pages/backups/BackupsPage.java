@@ -79,7 +79,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                                             ? BackupsMessage.NO_BACKUPS
                                             : BackupsMessage.NO_BACKUPS_LEFT),
                             p(BackupsMessage.NO_BACKUPS_HINT),
-                            damaged(list),
+                            damaged(format, list),
                             create()),
                     repository(format, list),
                     command(data.commandLine("backup", "create"))));
@@ -91,7 +91,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 head(
                         headline(format, list),
                         p(timeline.summary(format)),
-                        damaged(list),
+                        damaged(format, list),
                         FindingList.clusterChange(list.clusterChange()),
                         create()),
                 HoldList.of(format, list.holds(), data.cluster().hints()),
@@ -143,10 +143,10 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 format.age(newest.get().backup().time())));
     }
 
-    private Html damaged(BackupList list) {
+    private Html damaged(LocaleFormat format, BackupList list) {
         Html vanished = list.vanished()
                 .problem(data.cluster().hints()::command)
-                .map(problem -> p(Mark.BAD.with(localized(locale -> Html.all(problem.in(locale))))))
+                .map(problem -> FindingList.failure(format, problem))
                 .orElseGet(Html::all);
         return Html.all(
                 when(list.damaged() != 0, p(Mark.BAD.with(text(BackupsMessage.DOCUMENTS_DAMAGED, list.damaged())))),
