@@ -236,11 +236,17 @@ final class MoveWitness {
                 .toList();
     }
 
-    /** Other settings with the same cluster name have their own repository, unless their file is gone, because it was moved here. */
+    /**
+     * Other settings with the same cluster name have their own repository. If their file is gone, it may have been moved here, or been a temporary
+     * one. So it counts only if the repository has kept its ID or its location.
+     */
     private boolean isOwn(Path marker) {
         try {
             var file = new File(Files.readString(marker));
-            return file.equals(settingsFile.toFile()) || !file.exists();
+            Path directory = Objects.requireNonNull(marker.getParent());
+            boolean isRelated = hasSameId(directory)
+                    || Objects.equals(directory.getParent(), local.directory().getParent());
+            return file.equals(settingsFile.toFile()) || (isRelated && !file.exists());
         } catch (IOException removedMeanwhile) {
             return false;
         }
