@@ -15,6 +15,7 @@ import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
+import dev.jangada.repository.documents.StatusFile;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
@@ -100,10 +101,15 @@ public final class Checker {
         if (!records.isEmpty()) {
             checkStatusFiles();
         }
-        MasterIndex index = IndexLoader.load(
-                isShareOfIndexIntact(scope) ? cached : files,
-                (id, why) -> damagedFile(FileKind.INDEX, id, why.damage()));
+        var unreadIndex = new ConcurrentHashMap<Id, MalformedException>();
+        MasterIndex index = IndexLoader.load(isShareOfIndexIntact(scope) ? cached : files, unreadIndex::put);
         checkPacks(index, read);
+        unreadIndex.forEach((id, why) -> {
+            // No repair can replace an index file that was archived with its packs. They are counted instead.
+            if (!DamageReason.isArchived(why) || !lacksArchivedPacks(index)) {
+                damagedFile(FileKind.INDEX, id, why.damage());
+            }
+        });
         // The packs of the trees are read in their turn, like all others.
         boolean mayUseCache =
                 scope.readsShareOf(snapshots.size()) && findings.stream().noneMatch(CheckFinding::isDamage);
@@ -251,24 +257,8 @@ public final class Checker {
 
     /** Readers take a document that they cannot read for an absent one, so nothing else reports it. */
     private void checkStatusFiles() {
-        try {
-            backend.list(FileKind.STATUS, (name, _) -> checkStatusFile(Handle.of(FileKind.STATUS, name)));
-        } catch (Problem e) {
-            // Some servers and policies have only restic's directories.
-            if (e.isTransient()) {
-                throw e;
-            }
-        }
-    }
-
-    private void checkStatusFile(Handle handle) {
-        try {
-            var _ = backend.load(handle);
-        } catch (MissingFileException replacedMeanwhile) {
-            return;
-        } catch (Problem e) {
-            findings.add(new CheckFinding.DamagedFile(handle.path(), DamageReason.ofOrThrow(e)));
-        }
+        StatusFile.unreadable(backend)
+                .forEach((handle, why) -> findings.add(new CheckFinding.DamagedFile(handle.path(), why)));
     }
 
     private void checkKeys() {
@@ -325,10 +315,15 @@ public final class Checker {
             }
         });
         sizes.forEach((pack, size) -> {
-            if (!index.containsPack(pack)) {
+            if (!index.containsPack(pack) && !(index.isArchived(pack) && lacksArchivedPacks(index))) {
                 findings.add(new CheckFinding.UnusedPack(pack, size));
             }
         });
+    }
+
+    private static boolean lacksArchivedPacks(MasterIndex index) {
+        return index.hasArchived()
+                && index.unreadFile().filter(DamageReason::isArchived).isPresent();
     }
 
     static List<Blob> damaged(CheckFinding finding, List<PackedBlob> all) {

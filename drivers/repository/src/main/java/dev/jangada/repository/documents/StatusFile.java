@@ -1,5 +1,7 @@
 package dev.jangada.repository.documents;
 
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
@@ -10,6 +12,8 @@ import dev.jangada.repository.crypto.SigningKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -70,5 +74,33 @@ public final class StatusFile {
     public boolean isSignedWith(SigningKey key) {
         return MessageDigest.isEqual(
                 mac.getBytes(StandardCharsets.UTF_8), mac(content, key).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The files in {@code status/} that the storage cannot read, each with the reason. */
+    public static Map<Handle, LocalizedMessage> unreadable(Backend backend) {
+        var unreadable = new LinkedHashMap<Handle, LocalizedMessage>();
+        try {
+            backend.list(FileKind.STATUS, (name, _) -> {
+                Handle handle = Handle.of(FileKind.STATUS, name);
+                readFailure(backend, handle).ifPresent(why -> unreadable.put(handle, why));
+            });
+        } catch (Problem e) {
+            // Some servers and policies have only restic's directories.
+            if (e.isTransient()) {
+                throw e;
+            }
+        }
+        return unreadable;
+    }
+
+    private static Optional<LocalizedMessage> readFailure(Backend backend, Handle handle) {
+        try {
+            var _ = backend.load(handle);
+            return Optional.empty();
+        } catch (MissingFileException replacedMeanwhile) {
+            return Optional.empty();
+        } catch (Problem e) {
+            return Optional.of(DamageReason.ofOrThrow(e));
+        }
     }
 }
