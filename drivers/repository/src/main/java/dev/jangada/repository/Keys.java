@@ -73,7 +73,7 @@ public final class Keys {
         } catch (MalformedKeyException | MissingFileException unreadable) {
             return Optional.empty();
         } catch (Problem e) {
-            if (BackendErrors.isPermissionDenied(e)) {
+            if (BackendErrors.isPermissionDenied(e) || DamageReason.isReadFailure(e)) {
                 return Optional.empty();
             }
             throw e;

@@ -105,6 +105,16 @@ public final class NestedRepository {
         return nesting.problems();
     }
 
+    /** Replaces its config and key files if they are damaged, and returns their locations. */
+    public List<String> repairConfigAndKeys() {
+        outer.requireSame();
+        return nesting.active().stream()
+                .flatMap(storage -> new NestedRepair(storage)
+                        .run(outer.keys().current()).stream()
+                                .map(file -> storage.backend().location() + "/" + file.path()))
+                .toList();
+    }
+
     /** Returns what gives it a key of its own. Makes no request. */
     public KeyMigration keyMigration() {
         return new KeyMigration(outer, nesting, this);

@@ -561,6 +561,14 @@ public final class Repository implements AutoCloseable {
         StatusFile.save(direct, name, json, statusKey());
     }
 
+    /** Removes the files in {@code status/} that the storage cannot read, and returns their paths. Readers already take them for absent. */
+    public List<String> removeUnreadableStatus() {
+        requireSame();
+        List<Handle> unreadable = List.copyOf(StatusFile.unreadable(direct).keySet());
+        unreadable.forEach(direct::remove);
+        return unreadable.stream().map(Handle::path).toList();
+    }
+
     private BlobReader readAhead(ReloadableIndex known) {
         return new BlobReader(new ReadAheadBackend(cached, known.index()), unlocked.key(), known);
     }

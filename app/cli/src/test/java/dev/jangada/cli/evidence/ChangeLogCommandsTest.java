@@ -16,6 +16,7 @@ import dev.jangada.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -101,6 +102,34 @@ class ChangeLogCommandsTest {
         assertThat(spans(unset)).containsExactly(new Span(0, 1, START, day(1)));
         assertThat(ConfiguredRetention.nightly(Settings.DEFAULT.retention()).changes())
                 .contains(ResticDuration.parse("14d"));
+    }
+
+    /** A link to a directory is the stand-in for a bad sector. */
+    @Test
+    void aRepairPutsBackTheChangesThatCanBeReadAgain() throws IOException {
+        List<Path> packs;
+        try (Stream<Path> files = Files.walk(fixture.repository().resolve("data"))) {
+            packs = files.filter(Files::isRegularFile).toList();
+        }
+        Path aside = Files.createDirectory(folder.resolve("aside"));
+        for (Path pack : packs) {
+            Files.move(pack, aside.resolve(pack.getFileName()));
+            Files.createSymbolicLink(pack, aside);
+        }
+        try (Repository repository = fixture.open()) {
+            ChangeWriter writer = ChangeWriter.open(repository, "production", folder.resolve("spool"), 0);
+            writer.fold(day(6), "jangada test");
+        }
+        for (Path pack : packs) {
+            Files.move(aside.resolve(pack.getFileName()), pack, StandardCopyOption.REPLACE_EXISTING);
+        }
+        Span whole = new Span(0, 5, START, day(5));
+        assertThat(spans(fixture)).doesNotContain(whole);
+
+        CliResult repaired = fixture.run("repository", "repair");
+
+        assertThat(repaired.code()).as(repaired.err()).isZero();
+        assertThat(spans(fixture)).containsExactly(whole);
     }
 
     @Test

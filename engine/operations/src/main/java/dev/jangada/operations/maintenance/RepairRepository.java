@@ -107,6 +107,36 @@ public final class RepairRepository {
         }
     }
 
+    /** No backup needs these files, so a failure is a warning. */
+    private static void replaceDerivedFiles(Cluster cluster, Repository repository) {
+        try {
+            for (String file : repository.nestedRepository().repairConfigAndKeys()) {
+                cluster.notices().announce(new Problem(ExitCode.DONE, UpkeepMessage.DERIVED_FILE_REPLACED, file));
+            }
+            for (String file : repository.removeUnreadableStatus()) {
+                cluster.notices()
+                        .announce(new Problem(
+                                ExitCode.DONE, UpkeepMessage.STATUS_FILE_REMOVED, file, repository.location()));
+            }
+        } catch (Problem problem) {
+            cluster.notices().warn(problem);
+        }
+    }
+
+    /** Puts back the recorded changes that the storage can read again. */
+    private static void closeGaps(Cluster cluster, Repository repository) {
+        try {
+            for (String name : ChangeLog.clusters(repository)) {
+                if (ChangeLogHealing.afterReadFailures(repository, name)) {
+                    cluster.notices().announce(new Problem(ExitCode.DONE, UpkeepMessage.CHANGES_PUT_BACK, name));
+                }
+            }
+        } catch (Problem problem) {
+            // The copies may still supply them.
+            cluster.notices().warn(problem);
+        }
+    }
+
     private static Result repair(
             Cluster cluster, Repository repository, boolean readsEveryPack, Predicate<Repository> rebuildsIndex) {
         var recorded = new RecordedSnapshots(repository);
@@ -120,8 +150,10 @@ public final class RepairRepository {
                     .filter(rebuildsIndex)
                     .forEach(part -> indexes.put(part.location(), part.repairIndex(readsEveryPack)));
         }
+        replaceDerivedFiles(cluster, repository);
         var fromRecord = new HealFromRecord(repository, cluster.notices()::warn);
         fromRecord.putBackVanished();
+        closeGaps(cluster, repository);
         var check = new CheckRepository(cluster, repository);
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
