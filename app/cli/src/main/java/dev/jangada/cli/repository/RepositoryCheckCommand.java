@@ -11,7 +11,6 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.CopyRecord;
 import dev.jangada.problem.ExitCode;
@@ -24,14 +23,12 @@ import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.format.Id;
-import dev.jangada.settings.CopySettings;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.VolumeCatalog;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -78,10 +75,16 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         PackSelection packs = packs();
         Terminal terminal = jangada.terminal();
         CheckRepository.Result result;
-        try (Repository repository = access.open(jangada);
-                Progress progress = Progress.start(terminal)) {
-            result = new CheckRepository(access.cluster(jangada), repository)
-                    .run(packs, new ProgressLine(terminal, progress));
+        try (Repository repository = access.open(jangada)) {
+            try (Progress progress = Progress.start(terminal)) {
+                result = new CheckRepository(access.cluster(jangada), repository)
+                        .run(packs, new ProgressLine(terminal, progress));
+            }
+            var advice = new CheckAdvice(jangada, access, repository, result);
+            if (!output.isJson()) {
+                text(result, advice);
+            }
+            result.warnings().forEach(advice::warn);
         }
         ObjectNode json = Json.object().put("formatVersion", 1);
         if (output.isJson()) {
@@ -89,10 +92,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             result.volumes()
                     .ifPresent(part ->
                             json(part.location(), part.report(), result.volumeBackups(), json.putObject("volumes")));
-        } else {
-            text(result);
         }
-        result.warnings().forEach(terminal::warn);
         result.open().archived().ifPresent(terminal::warn);
         result.vanished().problem(words -> access.followUp(jangada, words)).ifPresent(problem -> {
             terminal.warn(problem);
@@ -122,7 +122,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
     }
 
     /** The word "intact" must not come first if the volume data is damaged or missing. */
-    private void text(CheckRepository.Result result) {
+    private void text(CheckRepository.Result result, CheckAdvice advice) {
         VanishedText.sentences(jangada.terminal(), result.vanished()).forEach(jangada.terminal()::paragraph);
         if (!result.vanished().isEmpty()
                 && result.outer().report().isIntact()
@@ -135,11 +135,11 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VOLUMES);
             jangada.terminal().out().flush();
         } else {
-            text(result.outer().location(), result.outer().report(), VolumeCatalog.EMPTY);
+            text(result.outer(), VolumeCatalog.EMPTY, advice);
         }
         result.volumes()
                 .filter(part -> !part.report().isIntact() || result.missing().isEmpty())
-                .ifPresent(part -> text(part.location(), part.report(), result.volumeBackups()));
+                .ifPresent(part -> text(part, result.volumeBackups(), advice));
     }
 
     private PackSelection packs() {
@@ -164,7 +164,9 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         throw new Problem(ExitCode.USAGE, RepositoryCommandMessage.SUBSET_BAD, subset);
     }
 
-    private void text(String location, CheckReport report, VolumeCatalog volumes) {
+    private void text(CheckRepository.Part part, VolumeCatalog volumes, CheckAdvice advice) {
+        String location = part.location();
+        CheckReport report = part.report();
         Terminal terminal = jangada.terminal();
         boolean isIndexWhole = report.remedy(location).isEmpty();
         for (CheckFinding finding : report.findings()) {
@@ -206,40 +208,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         terminal.say(RepositoryCommandMessage.CHECK_UNAFFECTED, whole);
         terminal.out().flush();
         terminal.note(RepositoryCommandMessage.CHECK_DAMAGED, location);
-        advise(location, report);
-    }
-
-    private void advise(String location, CheckReport report) {
-        Terminal terminal = jangada.terminal();
-        Optional<CopySettings> copy = access.cluster(jangada).repository().copy();
-        Optional<Problem> remedy = report.remedy(location);
-        if (remedy.isPresent()) {
-            terminal.warn(
-                    copy.map(named -> CopyAdvice.naming(named, remedy.get())).orElseGet(remedy::get));
-        } else if (report.isHealed()) {
-            terminal.note(
-                    RepositoryCommandMessage.CHECK_HEALED, access.followUp(jangada, "jangada", "backup", "prune"));
-        } else if (report.hasDamagedRecordFile()) {
-            terminal.note(
-                    RepositoryCommandMessage.CHECK_REPAIR_RECORD,
-                    access.followUp(jangada, "jangada", "repository", "repair"));
-        } else if (report.hasDamagedSnapshotFile()) {
-            terminal.note(
-                    RepositoryCommandMessage.CHECK_REPAIR_SNAPSHOTS,
-                    access.followUp(jangada, "jangada", "repository", "repair"));
-        } else if (copy.isPresent()) {
-            terminal.note(
-                    RepositoryCommandMessage.CHECK_UPDATE_COPY,
-                    jangada.globals()
-                            .followUp(
-                                    "jangada",
-                                    "backup",
-                                    "copy",
-                                    "--to",
-                                    copy.get().name()));
-        } else {
-            terminal.note(RepositoryCommandMessage.CHECK_REPLACE);
-        }
+        advice.print(part);
     }
 
     /**

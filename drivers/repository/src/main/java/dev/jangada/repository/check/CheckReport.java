@@ -68,9 +68,18 @@ public record CheckReport(
     }
 
     private boolean hasDamagedFile(FileKind kind) {
+        return !damagedFiles(kind).isEmpty();
+    }
+
+    /** The names of the corrupt and unreadable files of a kind other than packs. */
+    public List<String> damagedFiles(FileKind kind) {
+        String directory = kind.directory() + "/";
         return findings.stream()
-                .anyMatch(finding -> finding instanceof CheckFinding.DamagedFile file
-                        && file.path().startsWith(kind.directory() + "/"));
+                .filter(CheckFinding.DamagedFile.class::isInstance)
+                .map(finding -> ((CheckFinding.DamagedFile) finding).path())
+                .filter(path -> path.startsWith(directory))
+                .map(path -> path.substring(directory.length()))
+                .toList();
     }
 
     /** Whether nothing is corrupt. */

@@ -1,0 +1,93 @@
+package dev.jangada.cli.repository;
+
+import dev.jangada.cli.access.RepositoryAccessOptions;
+import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.access.CopyAdvice;
+import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.maintenance.DamageRemedy;
+import dev.jangada.problem.Message;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.settings.CopySettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Prints the commands that end the damage which a check has found. */
+record CheckAdvice(
+        Jangada jangada, RepositoryAccessOptions access, Repository repository, CheckRepository.Result result) {
+
+    /** The next check names the others. */
+    private static final int MAX_IDS = 10;
+
+    void print(CheckRepository.Part part) {
+        Optional<Problem> ofIndex = part.report().remedy(part.location());
+        if (ofIndex.isPresent()) {
+            warn(ofIndex.get());
+            return;
+        }
+        boolean hasCopies = !access.cluster(jangada).repository().copies().isEmpty();
+        DamageRemedy.of(repository, result, part, copy().isPresent(), hasCopies)
+                .forEach(remedy -> jangada.terminal().note(message(remedy.step()), command(remedy)));
+    }
+
+    /** Prints a problem, with commands for the checked repository. */
+    void warn(Problem problem) {
+        jangada.terminal()
+                .warn(copy().map(named -> CopyAdvice.naming(named, problem)).orElse(problem));
+    }
+
+    private Optional<CopySettings> copy() {
+        return access.cluster(jangada).repository().copy();
+    }
+
+    private static Message message(DamageRemedy.Step step) {
+        return switch (step) {
+            case REPAIR_RECORD -> RepositoryCommandMessage.CHECK_REPAIR_RECORD;
+            case REPAIR_SNAPSHOTS -> RepositoryCommandMessage.CHECK_REPAIR_SNAPSHOTS;
+            case REPAIR_STATUS -> RepositoryCommandMessage.CHECK_REPAIR_STATUS;
+            case REPAIR_VOLUME_KEYS -> RepositoryCommandMessage.CHECK_REPAIR_VOLUME_KEYS;
+            case REMOVE_KEY -> RepositoryCommandMessage.CHECK_REMOVE_KEY;
+            case PRUNE_HEALED -> RepositoryCommandMessage.CHECK_HEALED;
+            case FETCH_FROM_COPIES -> RepositoryCommandMessage.CHECK_FETCH;
+            case UPDATE_COPY -> RepositoryCommandMessage.CHECK_UPDATE_COPY;
+            case BACK_UP, BACK_UP_VOLUMES -> RepositoryCommandMessage.CHECK_REPLACE;
+            case FORGET -> RepositoryCommandMessage.CHECK_FORGET;
+            case PRUNE_RECORDS -> RepositoryCommandMessage.CHECK_PRUNE_RECORDS;
+            case AWAIT_EXPIRY -> RepositoryCommandMessage.CHECK_CHANGES;
+        };
+    }
+
+    private String command(DamageRemedy remedy) {
+        return switch (remedy.step()) {
+            case REPAIR_RECORD, REPAIR_SNAPSHOTS, REPAIR_STATUS, REPAIR_VOLUME_KEYS, FETCH_FROM_COPIES ->
+                here(List.of(), "repository", "repair");
+            case REMOVE_KEY -> here(remedy.ids(), "repository", "key", "remove");
+            case PRUNE_HEALED, PRUNE_RECORDS -> here(List.of(), "backup", "prune");
+            case UPDATE_COPY ->
+                jangada.globals()
+                        .followUp(
+                                "jangada",
+                                "backup",
+                                "copy",
+                                "--to",
+                                copy().orElseThrow().name());
+            case BACK_UP -> here(List.of(), "backup", "create");
+            case BACK_UP_VOLUMES -> here(List.of(), "backup", "create", "--volumes");
+            case FORGET -> here(remedy.ids(), "backup", "forget");
+            case AWAIT_EXPIRY ->
+                copy().isPresent()
+                        ? jangada.globals().followUp("jangada", "backup", "create")
+                        : here(List.of(), "backup", "create");
+        };
+    }
+
+    /** A command for the checked repository. */
+    private String here(List<String> ids, String... words) {
+        return access.followUp(
+                jangada,
+                Stream.of(Stream.of("jangada"), Stream.of(words), ids.stream().limit(MAX_IDS))
+                        .flatMap(some -> some)
+                        .toArray(String[]::new));
+    }
+}
