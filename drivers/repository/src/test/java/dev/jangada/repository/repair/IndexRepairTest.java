@@ -16,6 +16,7 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.play.FileTree;
 import dev.jangada.repository.play.Play;
 import dev.jangada.repository.play.Restic;
+import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.repository.write.WrittenSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ class IndexRepairTest {
         Path damaged = files("index").getFirst();
         flip(damaged);
         try (Repository repository = Play.open(place)) {
-            assertThatThrownBy(() -> repository.write(Optional.empty()))
+            assertThatThrownBy(() -> repository.prune(PruneOptions.DEFAULT, _ -> true))
                     .isInstanceOfSatisfying(
                             Problem.class,
                             problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.CORRUPT))
