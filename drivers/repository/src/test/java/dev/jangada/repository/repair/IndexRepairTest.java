@@ -115,7 +115,11 @@ class IndexRepairTest {
                             Problem.class,
                             problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.CORRUPT))
                     .hasMessageContaining("run jangada repository repair to rebuild the index");
-            mustNeedRepair(repository);
+            CheckReport report = repository.check(PackSelection.none());
+            assertThat(report.affected())
+                    .as("the headers of the packs stand in")
+                    .isEmpty();
+            assertThat(report.remedy(repository.location())).isPresent();
             IndexRepair repair = repository.repairIndex(false);
             assertThat(repair.damagedIndexFiles())
                     .containsExactly(Id.parse(damaged.getFileName().toString()));
