@@ -156,7 +156,9 @@ public final class NestedRepository {
             }
             use(nesting.own());
         }
-        if (nesting.own().config() != NestedStorage.Config.INTACT) {
+        // A Job has no other way to recognize the repository, and a damaged file must not stop its backups.
+        if (nesting.own().config() != NestedStorage.Config.INTACT
+                && repairConfigAndKeys().isEmpty()) {
             throw Nesting.badConfig(nesting.own());
         }
         UnlockedRepository own = nesting.own().unlocked();

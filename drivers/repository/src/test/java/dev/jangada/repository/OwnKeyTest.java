@@ -341,6 +341,23 @@ class OwnKeyTest {
     }
 
     @Test
+    void aDamagedConfigDoesNotStopJobs() throws IOException {
+        try (Repository outer = Play.init(place());
+                Repository job = asJob(outer.nestedRepository().access())) {
+            write(job);
+        }
+        Files.delete(own().resolve("config"));
+        Files.write(own().resolve("config"), new byte[155]);
+
+        try (Repository outer = Play.open(place());
+                Repository job = asJob(outer.nestedRepository().access())) {
+            write(job);
+            assertThat(job.snapshots().all()).hasSize(2);
+            assertThat(outer.nestedRepository().problems()).isEmpty();
+        }
+    }
+
+    @Test
     void anUnrelatedRepositoryInTheDirectoryIsLeftAlone() throws IOException {
         Play.init(own()).close();
         List<Path> before = files(own());
