@@ -781,6 +781,10 @@ public final class Repository implements AutoCloseable {
         return bytes.get() + nested().map(Repository::packBytes).orElse(0L);
     }
 
+    boolean hasKnownDamage() {
+        return !damageLog.read(scope).isEmpty();
+    }
+
     WriteSettings writeSettings() {
         return options.writing();
     }

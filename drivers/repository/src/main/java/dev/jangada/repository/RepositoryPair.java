@@ -54,6 +54,7 @@ record RepositoryPair(Repository source, Repository target) {
                     target.record(),
                     writing,
                     () -> target.writers().index(writing, true),
+                    target.hasKnownDamage(),
                     target.writeSettings(),
                     onRead);
             try {

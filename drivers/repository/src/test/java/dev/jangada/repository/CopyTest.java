@@ -9,10 +9,13 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FaultyBackend;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.check.CheckReport;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.KnownDamage;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.play.FileTree;
 import dev.jangada.repository.play.Play;
@@ -23,11 +26,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +76,45 @@ class CopyTest {
                 target.toString(),
                 Play.PASSPHRASE,
                 Map.of("RESTIC_FROM_REPOSITORY", source.toString(), "RESTIC_FROM_PASSWORD", Play.PASSPHRASE));
+    }
+
+    @Test
+    void aPackThatIsLostTogetherWithItsIndexIsStoredAgain() throws IOException {
+        try (Repository from = Play.init(here)) {
+            WrittenSnapshot written = Play.save(from, tree, Optional.empty());
+            try (Repository to = Play.init(there)) {
+                copy(from, to, List.of(written.id()));
+            }
+            try (Stream<Path> packs = Files.walk(there.resolve("data"));
+                    Stream<Path> index = Files.list(there.resolve("index"))) {
+                Path largest = packs.filter(Files::isRegularFile)
+                        .max(Comparator.comparingLong(pack -> pack.toFile().length()))
+                        .orElseThrow();
+                for (Path file : Stream.concat(Stream.of(largest), index).toList()) {
+                    Files.delete(file);
+                    Files.write(file, new byte[100]);
+                }
+            }
+            try (Repository to = Play.open(there)) {
+                to.repairIndex(false);
+                CheckReport report = to.check(PackSelection.none());
+                assertThat(report.affected()).hasSize(1);
+                assertThat(report.remedy("copy"))
+                        .as("another repair cannot help")
+                        .isEmpty();
+                to.damageLog()
+                        .replace(
+                                to.damageLog().read(DamageLog.Scope.OUTER),
+                                new KnownDamage(report.damagedPacks(), Set.of()));
+
+                Id copied = copy(from, to, List.of(written.id()))
+                        .snapshots()
+                        .getFirst()
+                        .copy();
+
+                mustBeWhole(to, copied, FileTree.contents(tree));
+            }
+        }
     }
 
     @Test

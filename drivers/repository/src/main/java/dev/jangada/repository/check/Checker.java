@@ -25,6 +25,7 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.index.BlobLocation;
 import dev.jangada.repository.index.IndexLoader;
 import dev.jangada.repository.index.MasterIndex;
+import dev.jangada.repository.index.PackHeaderReader;
 import dev.jangada.repository.read.BlobReader;
 import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.repository.record.StoredRecord;
@@ -126,6 +127,9 @@ public final class Checker {
                     .filter(pack -> !read.includes(pack) && !index.isArchived(pack))
                     .forEach(pack -> readPack(index, pack).ifPresent(this::addIfNew));
         }
+        if (findings.stream().anyMatch(CheckFinding.UnindexedBlob.class::isInstance)) {
+            checkUnusedHeaders();
+        }
         List<AffectedSnapshot> affected = readsTrees ? affected(survey) : List.of();
         return new CheckReport(
                 List.copyOf(findings),
@@ -137,6 +141,23 @@ public final class Checker {
                 packsRead.get(),
                 bytesRead.get(),
                 Optional.empty());
+    }
+
+    /** No repair can index a pack without its header, so such a pack is damaged, and no reason to advise one. */
+    private void checkUnusedHeaders() {
+        var headers = new PackHeaderReader(backend::load, files.key());
+        Workers.forEach(List.copyOf(findings), backend.connections(), finding -> {
+            if (finding instanceof CheckFinding.UnusedPack(Id pack, long bytes)) {
+                try {
+                    var _ = headers.read(pack, bytes);
+                } catch (MalformedException e) {
+                    if (!DamageReason.isArchived(e)) {
+                        findings.remove(finding);
+                        findings.add(new CheckFinding.DamagedPack(pack, e.damage(), List.of()));
+                    }
+                }
+            }
+        });
     }
 
     private Optional<CheckFinding> readPack(MasterIndex index, Id pack) {

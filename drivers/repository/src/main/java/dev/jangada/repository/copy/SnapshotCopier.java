@@ -68,6 +68,7 @@ public final class SnapshotCopier {
      * @param to the target
      * @param lock a shared lock on the target, held until the copy has ended
      * @param toIndex reads the target's index under that lock
+     * @param isTargetDamaged whether a check has found that the target has lost data, which may be missing from its index
      * @param settings how packs are written
      * @param onRead called from any thread with the size of each piece of a pack that was copied
      */
@@ -78,6 +79,7 @@ public final class SnapshotCopier {
             RecordOfSnapshots toRecord,
             RepositoryLock lock,
             Supplier<MasterIndex> toIndex,
+            boolean isTargetDamaged,
             WriteSettings settings,
             LongConsumer onRead) {
         this.onRead = onRead;
@@ -89,7 +91,7 @@ public final class SnapshotCopier {
         this.toIndex = toIndex;
         this.settings = settings;
         this.index = toIndex.get();
-        this.damagedTarget = index.distrusted().isEmpty()
+        this.damagedTarget = index.distrusted().isEmpty() && !isTargetDamaged
                 ? Optional.empty()
                 : Optional.of(new BlobReader(to.backend(), to.key(), index));
         this.writer = new BlobWriter(to, index, settings);

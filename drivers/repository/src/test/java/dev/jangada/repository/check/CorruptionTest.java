@@ -138,14 +138,15 @@ class CorruptionTest {
     }
 
     @Test
-    void aDamagedKeyIsToldInOneSentence() throws IOException {
+    void theErrorAboutADamagedKeySaysWhatToDo() throws IOException {
         Path key = files("keys").getFirst();
         byte[] sound = Files.readAllBytes(key);
         Files.write(key, java.util.Arrays.copyOf(sound, 100));
         assertThatThrownBy(() -> Play.open(place))
                 .hasMessage("The key " + Id.of(sound).brief() + " of " + place
                         + " is damaged (its content does not match its name): use the passphrase of another key, or"
-                        + " restore the file from a copy.");
+                        + " put the file back from a snapshot of the storage. If you cannot, keep this repository, change its URL"
+                        + " in the settings, and run jangada repository init.");
         // Another key still opens it, and then the check tells the damaged one.
         Files.write(key, sound);
         try (Repository repository = Play.open(place)) {
