@@ -11,6 +11,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.problem.BundleFiles;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.OnOff;
+import dev.jangada.repository.documents.DamageReason;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -100,10 +101,16 @@ public final class Main {
             line.registerConverter(Boolean.class, Main::isOn);
             line.setParameterExceptionHandler(
                     (exception, given) -> UsageErrorReport.print(terminal, exception, List.of(given)));
-            line.setExecutionExceptionHandler((exception, command, result) -> FailureReport.print(
-                    terminal,
-                    RepositoryAccessOptions.namingCopy(command.getCommandSpec(), exception),
-                    FailureReport.isVerbose(result)));
+            line.setExecutionExceptionHandler((exception, command, result) -> {
+                if (DamageReason.isArchived(exception)) {
+                    // Nothing is damaged, so a repair would change nothing.
+                    line.<JangadaCommand>getCommand().globals().dropDamageAdvice();
+                }
+                return FailureReport.print(
+                        terminal,
+                        RepositoryAccessOptions.namingCopy(command.getCommandSpec(), exception),
+                        FailureReport.isVerbose(result));
+            });
             int code = execute(line, terminal, HomePaths.in(arguments, terminal.environment()));
             if (code == code(ExitCode.CORRUPT)) {
                 line.<JangadaCommand>getCommand().globals().printDamageAdvice();

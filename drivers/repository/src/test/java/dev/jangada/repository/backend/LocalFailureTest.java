@@ -52,13 +52,15 @@ class LocalFailureTest {
     }
 
     @Test
-    void permissionAndAReadOnlyDiskAreOneSentenceEach() {
+    void permissionAndAReadOnlyDiskSayWhatToDo() {
         says(
                 new AccessDeniedException(FILE.toString()),
                 "This user cannot read or write " + FILE
-                        + ": ask for access, or run as the user that created the repository.",
+                        + ": ask for access, or run as the user that created the repository. If a command with sudo has left"
+                        + " files of root there, give them back with chown -R.",
                 "Este usuário não pode ler ou gravar " + FILE
-                        + ": solicite acesso ou use o usuário que criou o repositório.");
+                        + ": solicite acesso ou use o usuário que criou o repositório. Se um comando com sudo deixou ali"
+                        + " arquivos do root, devolva-os com chown -R.");
         says(
                 failed("Read-only file system"),
                 FILE + " cannot be written, because its file system is read-only: remount it read-write, or choose"

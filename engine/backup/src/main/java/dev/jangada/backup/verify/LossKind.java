@@ -25,6 +25,8 @@ public enum LossKind {
     REWRITTEN_VOLUME("rewritten-volume", false),
     /** A file that the storage cannot read. It is reported even if nothing is lost, because the disk may be failing. */
     UNREADABLE("unreadable", false),
+    /** A snapshot, index or record file in an archive class. Unlike a pack, a repair can write it again. */
+    ARCHIVED_FILE("archived-file", false),
     /** A backup that needs archived packs, itself or for its volumes. It is not damaged. */
     ARCHIVED_BACKUP("archived-backup", true),
     /** The archived packs of one of the two repositories; see {@link ArchivedPacks}. */

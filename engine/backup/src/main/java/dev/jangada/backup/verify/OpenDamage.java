@@ -128,6 +128,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
             case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
             case DAMAGED_VOLUMES -> VerifyMessage.LOST_VOLUME_DATA;
             case MISSING_VOLUMES, VANISHED_VOLUME, REWRITTEN_VOLUME -> VerifyMessage.MISSING_VOLUME_DATA;
+            case ARCHIVED_FILE -> VerifyMessage.ARCHIVED_FILES;
             case UNREADABLE -> VerifyMessage.UNREADABLE_FILES;
             case OTHER, ARCHIVED_PACKS -> VerifyMessage.LOST_FILES;
         };

@@ -3,6 +3,7 @@ package dev.jangada.backup.verify;
 import dev.jangada.problem.Message;
 
 enum VerifyMessage implements Message {
+    ARCHIVED_FILES,
     UNREADABLE_FILES,
     DATA_ARCHIVED,
     DAMAGE_FOUND,

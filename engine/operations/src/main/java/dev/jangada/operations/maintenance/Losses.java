@@ -128,6 +128,13 @@ final class Losses {
         return LossKind.OTHER.loss(path, "", path);
     }
 
+    private static LossKind byCause(LocalizedMessage why) {
+        if (why.message() == DamageMessage.ARCHIVED) {
+            return LossKind.ARCHIVED_FILE;
+        }
+        return isUnreadable(why) ? LossKind.UNREADABLE : LossKind.OTHER;
+    }
+
     private static boolean isUnreadable(LocalizedMessage why) {
         return why.message() == DamageMessage.NOT_GIVEN;
     }
@@ -143,8 +150,9 @@ final class Losses {
             }
             if (finding instanceof CheckFinding.DamagedFile file) {
                 String path = file.path();
-                LossKind other = isUnreadable(file.why()) ? LossKind.UNREADABLE : LossKind.OTHER;
-                LossKind kind = path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : other;
+
+                LossKind kind =
+                        path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : byCause(file.why());
                 losses.add(kind.loss(directory + path, "", directory + path));
             }
         }
