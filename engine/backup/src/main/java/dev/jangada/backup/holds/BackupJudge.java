@@ -77,13 +77,25 @@ public final class BackupJudge {
                 .filter(last -> earlier.manifest(last).isEmpty())
                 .ifPresent(holds::openUncompared);
         if (!isOtherCluster && !circumstances.isNewCluster()) {
-            new DeletionHolds(earlier, holds, comparison).judge(manifest.complete(), circumstances.routineNamespaces());
+            new DeletionHolds(earlier, holds, comparison)
+                    .judge(manifest.complete(), circumstances.routineNamespaces(), this::hasAllHostsOf);
         }
         // After the comparison, so that the accepted change does not open the hold again.
         holds.replace(this::afterAcceptance);
         holds.expire(new ClockDoubt(holds.all()).certainly(now));
         holds.all().forEach(hold -> tags.add(hold.tag()));
         return tags;
+    }
+
+    private boolean hasAllHostsOf(Backup before) {
+        List<BackedUpHost> hosts = manifest.hostFiles().hosts();
+        return earlier.manifest(before).isPresent()
+                && earlier.hosts(before).stream()
+                        .filter(BackedUpHost::isRead)
+                        .allMatch(old -> hosts.stream()
+                                .anyMatch(host -> host.name().equals(old.name())
+                                        && host.isRead()
+                                        && host.bytes() * LOSS_FACTOR >= old.bytes()));
     }
 
     /** An accepted hold ends. A part that cannot be read stays a problem, and only releases its copy. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,9 +44,17 @@ public final class DeletionHolds {
      *
      * @param isComplete whether the new backup has no gaps
      * @param routine the namespaces whose deletion the user does not want to hear about
+     * @param hasAllHostsOf whether the new backup has the host files of an earlier one
      */
-    void judge(boolean isComplete, List<Glob> routine) {
+    void judge(boolean isComplete, List<Glob> routine, Predicate<Backup> hasAllHostsOf) {
         earlier.held().forEach(this::endIfBack);
+        earlier.held()
+                .forEach((held, its) -> its.stream()
+                        .filter(hold -> hold.reason() == HoldReason.UNCOMPARED
+                                && hold.copy().orElseThrow().time().equals(held.time())
+                                && isComplete
+                                && hasAllHostsOf.test(held))
+                        .forEach(hold -> compareLate(held, hold, routine)));
         // The loss of most objects has a hold with an alarm.
         if (holds.find(Hold.OBJECTS).filter(Hold::needsAttention).isEmpty()) {
             // A damaged backup must not hide a deletion, so an older one takes its place.
@@ -91,6 +100,14 @@ public final class DeletionHolds {
                             open(namespace, loss, before, routine);
                         }
                     }));
+        });
+    }
+
+    /** A backup that could not be compared may have been healed or fetched since. */
+    private void compareLate(Backup held, Hold hold, List<Glob> routine) {
+        comparison.since(held, List.of()).ifPresent(losses -> {
+            holds.close(hold);
+            losses.forEach((namespace, loss) -> open(namespace, loss, held, routine));
         });
     }
 

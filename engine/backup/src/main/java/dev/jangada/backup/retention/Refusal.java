@@ -20,7 +20,12 @@ public final class Refusal {
         LocalizedMessage text = switch (reason) {
             case KeepReason.Pinned _ -> LocalizedMessage.of(BackupMessage.PINNED_STAYS, id);
             case KeepReason.Held(Hold hold) ->
-                LocalizedMessage.of(RetentionMessage.HELD_STAYS, id, cluster, hold.why());
+                LocalizedMessage.of(
+                        RetentionMessage.HELD_STAYS,
+                        id,
+                        cluster,
+                        hold.why(),
+                        hold.releaseCommand(words -> String.join(" ", words)));
             case KeepReason.LastStart(List<String> workloads) ->
                 LocalizedMessage.of(BackupMessage.LAST_START_STAYS, id, workloads.getFirst());
             case KeepReason.Safety.LAST_VERIFIED ->

@@ -512,6 +512,19 @@ final class BackupHoldsTest {
         assertThat(stored()).containsExactly(33L);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBackupThatCanBeReadAgainIsComparedThen(boolean hasAllHosts) {
+        nights(2);
+        unreadable.add(1L);
+        hosts = hasAllHosts ? hosts : Map.of("a", 5000);
+        nights(2);
+        unreadable.clear();
+        nights(1);
+
+        assertThat(stored()).isEqualTo(hasAllHosts ? List.of(4L) : List.of(1L, 4L));
+    }
+
     @Test
     void aLossOfObjectsIsHeldEvenIfNoEarlierBackupCanBeRead() {
         nights(2);
