@@ -27,13 +27,19 @@ import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.index.MasterIndex;
+import dev.jangada.repository.read.SnapshotTree;
+import dev.jangada.repository.write.DirectoryWriter;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +225,46 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
                     Optional.of(backups.getLast().id()));
             var _ = files(backend).save(FileKind.SNAPSHOT, rewritten.bytes());
             backend.remove(Handle.of(FileKind.SNAPSHOT, backups.getLast().id().toString()));
+        }
+    }
+
+    /** A stand-in for {@code restic rewrite --forget --exclude} of the newest backup, which adds no tag. */
+    void excludeFromNewest(String... paths) {
+        try (Repository repository = open()) {
+            Backup backup = new Backups(repository).list(Optional.empty()).getLast();
+            Snapshot old = backup.snapshot();
+            try (var writer = repository.write(Optional.empty())) {
+                copyWithout(List.of(paths), repository.tree(old.tree()), old.tree(), "", writer.root());
+                var _ = writer.finish(tree -> new Snapshot(
+                        old.time(),
+                        tree,
+                        old.parent(),
+                        old.paths(),
+                        old.host(),
+                        old.user(),
+                        old.tags(),
+                        old.program(),
+                        Optional.of(backup.id())));
+            }
+            Files.delete(Path.of(url, "snapshots", backup.id().toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void copyWithout(List<String> excluded, SnapshotTree from, Id tree, String path, DirectoryWriter to)
+            throws IOException {
+        for (Node node : from.tree(tree).nodes()) {
+            String below = path + "/" + node.name();
+            if (node.subtree().isPresent()) {
+                try (DirectoryWriter directory = to.directory(node.name(), BackupLayout.directory())) {
+                    copyWithout(excluded, from, node.subtree().get(), below, directory);
+                }
+            } else if (!excluded.contains(below)) {
+                try (InputStream content = from.read(node)) {
+                    to.file(node.name(), BackupLayout.file(Instant.EPOCH), content.readAllBytes());
+                }
+            }
         }
     }
 

@@ -288,6 +288,28 @@ class LossAdviceTest {
     }
 
     @Test
+    void aBackupWithExcludedFilesIsIntactOnceItIsTaggedAsIncomplete() {
+        String whole = backUp();
+        CLUSTER.api().post("/api/v1/namespaces/default/configmaps", TestObjects.object("ConfigMap", "excluded"));
+        var _ = backUp("--tag", "cleaned");
+        user.excludeFromNewest("/objects/configmaps/default/excluded.json", "/etcd/snapshot.db");
+        user.must("repository", "repair", "--accept-losses");
+
+        CliResult failed = user.run("backup", "verify", "cleaned");
+        assertThat(failed.code()).isEqualTo(ExitCode.CORRUPT.code());
+        assertThat(failed.err()).contains("kind configmaps", "lacks the file etcd/snapshot.db");
+        assertThat(user.suggestions().finding(FindingType.VERIFICATION_FAILED)).isPresent();
+        String advice = failed.err().replaceFirst("(?s).*?\"restic (tag [^\"]+)\".*", "$1");
+        user.restic().must(advice.split(" "));
+
+        user.must("backup", "verify", "cleaned");
+        assertThat(user.suggestions().finding(FindingType.VERIFICATION_FAILED)).isEmpty();
+        assertThat(user.must("backup", "verify", "latest")).contains(whole);
+        assertThat(pinned()).hasSize(1);
+        user.must("schedule", "run");
+    }
+
+    @Test
     void aRewriteIsUndoneIfTheUserAsks() throws IOException {
         String id = backUpWith("needed");
         BackupFixture.rewriteNewest(first);

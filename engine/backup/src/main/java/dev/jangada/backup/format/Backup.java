@@ -50,6 +50,9 @@ public record Backup(Id id, Snapshot snapshot) {
     /** Prefix of the tags that say what a backup lacks, and which earlier backup has it. */
     public static final String HOLD_PREFIX = "jangada-hold=";
 
+    /** The tag that {@code restic rewrite} adds, unless it has {@code --forget}. */
+    private static final String REWRITE = "rewrite";
+
     private static final Set<String> OWN = Set.of(TAG, EVIDENCE, COMPLETE, INCOMPLETE);
 
     /** The path of the etcd snapshot in the snapshot document. */
@@ -152,6 +155,14 @@ public record Backup(Id id, Snapshot snapshot) {
     /** Whether nothing is missing in the backup. */
     public boolean complete() {
         return snapshot.tags().contains(COMPLETE) && !snapshot.tags().contains(INCOMPLETE);
+    }
+
+    /**
+     * Whether its tags say that {@code restic rewrite} has removed files that the manifest lists. The user must have tagged it as
+     * incomplete: a rewrite keeps the tag {@code complete}, on which retention and {@code latest} rely.
+     */
+    public boolean isReduced() {
+        return snapshot.original().isPresent() && snapshot.tags().contains(REWRITE) && !complete();
     }
 
     /** Whether it is complete, and every configured part could be read. */

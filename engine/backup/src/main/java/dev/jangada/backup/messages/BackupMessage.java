@@ -33,6 +33,8 @@ public enum BackupMessage implements Message {
     KIND_MISSING,
     KIND_UNKNOWN,
     KIND_DIFFERS,
+    FILE_ABSENT,
+    MAY_BE_REWRITTEN,
     FILE_DAMAGED,
     TAG_DIFFERS,
     ETCD_DIFFERS,

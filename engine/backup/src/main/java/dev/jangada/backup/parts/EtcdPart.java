@@ -114,7 +114,15 @@ final class EtcdPart implements BackupPart {
 
     @Override
     public void verify(VerifyContext context, BackupManifest manifest) {
-        manifest.etcd().ifPresent(expected -> context.isEtcdVerified = matches(context, expected));
+        manifest.etcd().ifPresent(expected -> {
+            String path = BackupLayout.ETCD + "/" + expected.fileName();
+            if (context.tree.find(path).isPresent()) {
+                context.isEtcdVerified = matches(context, expected);
+            } else {
+                context.lacks(
+                        new Problem(ExitCode.CORRUPT, BackupMessage.FILE_ABSENT, context.backup.sourceName(), path));
+            }
+        });
     }
 
     private static boolean matches(VerifyContext context, EtcdSnapshotInfo expected) {

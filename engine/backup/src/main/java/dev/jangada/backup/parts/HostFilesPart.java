@@ -88,7 +88,7 @@ final class HostFilesPart implements BackupPart {
         }
         hosts.values().stream()
                 .filter(host -> host.files() > 0)
-                .forEach(host -> context.found(differs(context, host.name(), 0, host.files())));
+                .forEach(host -> context.lacks(differs(context, host.name(), 0, host.files())));
         expected.inventory()
                 .ifPresent(inventory -> places.add(new Counted(
                         BackupLayout.WORKSTATION, BackupLayout.WORKSTATION, inventory.files(), inventory.bytes())));
@@ -108,7 +108,9 @@ final class HostFilesPart implements BackupPart {
             context.found(problem);
             return sums.files;
         }
-        if (sums.files != place.files() || sums.bytes != place.bytes()) {
+        if (sums.files < place.files()) {
+            context.lacks(differs(context, place.name(), sums.files, place.files()));
+        } else if (sums.files != place.files() || sums.bytes != place.bytes()) {
             context.found(differs(context, place.name(), sums.files, place.files()));
         }
         return sums.files;

@@ -88,13 +88,18 @@ final class ObjectsPart implements BackupPart {
                 || expected.get().objects() == count[0]
                         && expected.get().sha256().equals(sum);
         if (whole[0] && !same) {
-            context.add(new Problem(
+            var differs = new Problem(
                     ExitCode.CORRUPT,
                     BackupMessage.KIND_DIFFERS,
                     context.backup.sourceName(),
                     expected.orElseThrow().kind().resourceName(),
                     count[0],
-                    expected.orElseThrow().objects()));
+                    expected.orElseThrow().objects());
+            if (count[0] < expected.orElseThrow().objects()) {
+                context.lacks(differs);
+            } else {
+                context.add(differs);
+            }
         }
         return count[0];
     }

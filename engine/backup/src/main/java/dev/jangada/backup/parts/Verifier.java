@@ -35,7 +35,7 @@ public final class Verifier {
             BackupManifest manifest =
                     BackupManifestJson.read(backup.sourceName(), read(BackupLayout.MANIFEST), read(BackupLayout.KINDS));
             // Lists and "latest" rely on the tag.
-            if (manifest.complete() != backup.complete()) {
+            if (manifest.complete() != backup.complete() && !backup.isReduced()) {
                 context.add(new Problem(ExitCode.CORRUPT, BackupMessage.TAG_DIFFERS, backup.sourceName()));
             }
             BackupPart.VERIFY_ORDER.forEach(part -> part.verify(context, manifest));

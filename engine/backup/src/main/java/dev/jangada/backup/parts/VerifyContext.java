@@ -1,6 +1,7 @@
 package dev.jangada.backup.parts;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.verify.Verification;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.problem.ExitCode;
@@ -10,6 +11,7 @@ import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.read.SnapshotTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The backup that is being verified, and what its parts have read and found so far. */
@@ -24,6 +26,7 @@ final class VerifyContext {
     final AtomicLong objects = new AtomicLong();
     final AtomicLong hostFiles = new AtomicLong();
     boolean isEtcdVerified;
+    private final AtomicBoolean isRewriteMentioned = new AtomicBoolean();
 
     VerifyContext(Repository repository, Backup backup, VerifyOptions options) {
         this.repository = repository;
@@ -54,6 +57,21 @@ final class VerifyContext {
                 findings.add(finding);
             }
         }
+    }
+
+    /** Records that an intact directory lacks files of the manifest, unless they were removed on purpose. */
+    void lacks(Problem finding) {
+        if (backup.isReduced()) {
+            return;
+        }
+        // After --forget, only this field tells of a rewrite, and copies have it too.
+        if (backup.snapshot().original().isPresent() && !isRewriteMentioned.getAndSet(true)) {
+            add(new Problem(
+                    ExitCode.CORRUPT,
+                    BackupMessage.MAY_BE_REWRITTEN,
+                    backup.id().brief()));
+        }
+        add(finding);
     }
 
     void count(long more) {
