@@ -78,6 +78,25 @@ class LossAdviceTest {
     }
 
     @Test
+    void aMoveWithInitAndCopyNeedsNoTerminal() throws IOException {
+        String id = backUp();
+        String secret = Files.writeString(folder.resolve("secret"), "another passphrase")
+                .toString();
+        user.must("repository", "init", "-r", copy.toString(), "--password-file", secret);
+        CliResult refused = user.run("backup", "copy", "--to", copy.toString());
+        assertThat(refused.code()).isEqualTo(ExitCode.USAGE.code());
+        assertThat(refused.err()).contains("Use --to-password-file");
+
+        Path moved = folder.resolve("moved");
+        user.must("repository", "init", "-r", moved.toString());
+        user.must("backup", "copy", "--to", moved.toString());
+        moveTo(moved);
+
+        assertIsQuiet();
+        assertThat(backups()).containsExactly(id);
+    }
+
+    @Test
     void acceptingAnIncompleteMoveKeepsThePinsAndNamesTheRest() throws IOException {
         String old = backUp();
         Path moved = copyFiles(first, folder.resolve("moved"));

@@ -7,6 +7,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.settings.CopySettings;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,8 @@ public record CopyTarget(Optional<String> name, String location, Supplier<Reposi
     /**
      * The target that a user names.
      *
-     * @param passphrase replaces that of the settings; if they do not know the location either, the user is asked
+     * @param passphrase replaces that of the settings; if they do not know the location either, the user is asked, or
+     *     without a terminal the passphrase of the source is tried
      * @throws Problem if it is not a valid location, or is the source
      */
     public static CopyTarget named(Cluster cluster, String nameOrUrl, Optional<PassphraseSource> passphrase) {
@@ -86,9 +88,24 @@ public record CopyTarget(Optional<String> name, String location, Supplier<Reposi
                     location.toString(),
                     () -> first.open(first.location(), passphrase.orElseGet(first::passphrase)));
         }
+        if (passphrase.isEmpty() && !cluster.user().prompt().isAvailable()) {
+            return new CopyTarget(Optional.empty(), location.toString(), () -> openLikeSource(source, location));
+        }
         return new CopyTarget(
                 Optional.empty(),
                 location.toString(),
                 () -> source.open(location, passphrase.orElseGet(PassphraseSource.FromPrompt::new)));
+    }
+
+    /** {@code repository init -r} gives a new repository the passphrase of the settings too. */
+    private static Repository openLikeSource(RepositoryOpener source, RepositoryLocation location) {
+        try {
+            return source.open(location, source.passphrase());
+        } catch (Problem problem) {
+            if (problem.is(RepositoryMessage.WRONG_PASSPHRASE)) {
+                throw new Problem(problem, ExitCode.USAGE, UpkeepMessage.COPY_NEEDS_PASSPHRASE, location);
+            }
+            throw problem;
+        }
     }
 }
