@@ -53,6 +53,9 @@ record AcceptDialog(Jangada jangada, boolean isJson, Consumer<RepairRepository.R
         if (plan.losses().isRecordLost()) {
             item(terminal.text(RepositoryCommandMessage.PLAN_RECORD));
         }
+        if (plan.losses().isAfterMove()) {
+            say(RepositoryCommandMessage.PLAN_KEPT_ELSEWHERE);
+        }
         if (terminal.canAsk()) {
             Confirmation.require(jangada, RepositoryCommandMessage.ACCEPT_ASK);
         }

@@ -91,6 +91,7 @@ public enum RepositoryCommandMessage implements Message {
     PLAN_REMOVED,
     ON_PURPOSE_ASK,
     PLAN_LOST,
+    PLAN_KEPT_ELSEWHERE,
     PLAN_ITEM,
     PLAN_HOLD,
     PLAN_FILE,

@@ -132,11 +132,23 @@ class LossAdviceTest {
     }
 
     @Test
+    void aNewDiskIsNotCalledDamaged() throws IOException {
+        var _ = backUp();
+        var _ = fill(true);
+        Files.move(first, folder.resolve("shelf"));
+        user.init();
+        var _ = backUp();
+
+        assertThat(user.suggestions().finding(FindingType.SNAPSHOTS_VANISHED)).isPresent();
+        assertThat(user.suggestions().finding(FindingType.HEAL_FROM_COPY)).isEmpty();
+    }
+
+    @Test
     void disksThatTakeTurnsAskOnceForTheNewDisk() throws IOException {
         String old = backUp();
         Path shelf = Files.move(first, folder.resolve("shelf"));
         user.init();
-        follow(alarm(), ACCEPT);
+        assertThat(follow(alarm(), ACCEPT)).contains("on the other disk");
 
         for (int swaps = 0; swaps < 3; swaps++) {
             var _ = backUp();

@@ -46,8 +46,8 @@ final class StatusEvaluator {
     private final Instant now;
     private final List<StatusFinding> findings = new ArrayList<>();
 
-    /** No copy heals what was rewritten on purpose. */
-    private boolean isOnlyRewritten;
+    /** What was rewritten on purpose, or stayed behind in a move, is not damage. */
+    private boolean isLossExplained;
 
     StatusEvaluator(StatusRequest order, Instant now) {
         this.order = order;
@@ -250,8 +250,8 @@ final class StatusEvaluator {
                     backups.damaged().getFirst().brief());
         }
         backups.vanished().problem(order.next()::line).ifPresent(loss -> add(FindingType.SNAPSHOTS_VANISHED, loss));
-        isOnlyRewritten =
-                backups.vanished().hasRewritten() && !backups.vanished().hasVanished();
+        isLossExplained = backups.vanished().isAfterMove()
+                || (backups.vanished().hasRewritten() && !backups.vanished().hasVanished());
         damaged(backups);
         clocks(backups);
         backups.locks().ifPresent(locks -> findings.addAll(locks.findings(order.next())));
@@ -339,7 +339,7 @@ final class StatusEvaluator {
         findings.addAll(copies.findings());
         if (findings.stream()
                 .map(StatusFinding::type)
-                .filter(type -> type != FindingType.SNAPSHOTS_VANISHED || !isOnlyRewritten)
+                .filter(type -> type != FindingType.SNAPSHOTS_VANISHED || !isLossExplained)
                 .anyMatch(HEALABLE::contains)) {
             copies.healing().ifPresent(findings::add);
         }
