@@ -21,8 +21,10 @@ import dev.jangada.notify.outbox.Causes;
 import dev.jangada.operations.Cluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.messages.RepositoryMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
@@ -46,6 +48,9 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
     /** Data of the first repository is damaged or missing. */
     private static final String DAMAGE = "damage";
 
+    private static final Set<Message> DAMAGED_DATA =
+            Set.of(RepositoryMessage.BLOB_DAMAGED, RepositoryMessage.FILE_UNREADABLE, RepositoryMessage.FILE_ARCHIVED);
+
     /** A hold about the backups needs attention. */
     private static final String HOLDS = "holds";
 
@@ -53,7 +58,16 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
     static Causes of(StepResult step) {
         String attempt = step.begun().toString();
         boolean isIncomplete = step.outcome() == StepResult.Outcome.INCOMPLETE;
-        if (step.exitCode() == ExitCode.CORRUPT || (isIncomplete && step.step() == Step.VERIFY)) {
+        // An update of a copy is incomplete while a snapshot file of its source is damaged.
+        boolean hasSkippedDamage = step.failure()
+                .filter(why -> why.code().equals(RepositoryMessage.DAMAGED_FILE.code()))
+                .isPresent();
+        if (isIncomplete && step.step() == Step.VERIFY) {
+            // It only repeats what is known, so it is no new attempt, even in the run whose retention removes that
+            // damage.
+            return new Causes(errorOf(step), Set.of(DAMAGE), DAMAGE);
+        }
+        if (step.exitCode() == ExitCode.CORRUPT || hasSkippedDamage) {
             return new Causes(errorOf(step), Set.of(DAMAGE), attempt);
         }
         if (isIncomplete && step.step() == Step.CREATE && step.numbers().getOrDefault("gaps", 1L) == 0) {
@@ -176,7 +190,7 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
                         .isPresent())
                 .map(host -> Hold.host(host.host().name()))
                 .findFirst()
-                .orElseGet(() -> error(text));
+                .orElseGet(() -> DAMAGED_DATA.contains(reason.message()) ? DAMAGE : error(text));
         return new Causes(
                 Set.of(),
                 Set.of(fault),
