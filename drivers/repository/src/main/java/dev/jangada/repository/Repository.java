@@ -535,6 +535,11 @@ public final class Repository implements AutoCloseable {
         return index.suspects();
     }
 
+    /** Returns the first file that the storage could not read for this process, as on a bad sector. Makes no request. */
+    public Optional<Problem> firstUnreadable() {
+        return direct instanceof RetryingBackend storage ? storage.firstUnreadable() : Optional.empty();
+    }
+
     /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
     public SigningKey statusKey() {
         return StatusFile.keyOf(unlocked.key());

@@ -94,6 +94,11 @@ public final class RetryingBackend implements Backend {
         return unreadable.read(handle, read, () -> confirmingAbsence(handle, read));
     }
 
+    /** The first file, here or in a nested storage, that could not be read although others could. */
+    public Optional<Problem> firstUnreadable() {
+        return unreadable.first();
+    }
+
     @Override
     public long size(Handle handle) {
         return confirmingAbsence(handle, () -> inner.size(handle));

@@ -3,8 +3,10 @@ package dev.jangada.repository.backend;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.messages.RepositoryMessage;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +19,17 @@ final class UnreadableFiles {
     private final Backend storage;
     private final @Nullable UnreadableFiles outer;
     private final RetryPolicy once;
+
+    /** The first failure here or in a nested repository. */
+    private final AtomicReference<@Nullable Problem> first;
+
     private final Set<String> known = ConcurrentHashMap.newKeySet();
 
     /** @param outer those of the repository that this one is nested in */
     UnreadableFiles(Backend storage, RetryPolicy policy, @Nullable UnreadableFiles outer) {
         this.storage = storage;
         this.outer = outer;
+        this.first = outer == null ? new AtomicReference<>() : outer.first;
         this.once = RetryPolicy.silent(policy.backoff().withRetries(0));
     }
 
@@ -51,14 +58,20 @@ final class UnreadableFiles {
             }
             known.add(handle.path());
             // Not the problem itself as the cause, which would make this one look temporary.
-            throw new Problem(
+            var failure = new Problem(
                     problem.getCause() instanceof TransientException ? null : problem.getCause(),
                     ExitCode.CORRUPT,
                     RepositoryMessage.FILE_UNREADABLE,
                     handle,
                     storage.location(),
                     problem.localized().arguments().getLast());
+            first.compareAndSet(null, failure);
+            throw failure;
         }
+    }
+
+    Optional<Problem> first() {
+        return Optional.ofNullable(first.get());
     }
 
     private static boolean mayConcernOneFile(Problem problem) {

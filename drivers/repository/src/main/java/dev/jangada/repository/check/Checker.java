@@ -96,6 +96,7 @@ public final class Checker {
         checkSnapshots(scope, record);
         snapshots.putAll(record.snapshots(Set.copyOf(damagedSnapshots)));
         damagedSnapshots.removeIf(snapshots::containsKey);
+        checkConfig();
         checkKeys();
         checkRecentFiles();
         records.forEach(stored -> checkRecord(scope, stored));
@@ -280,6 +281,17 @@ public final class Checker {
     private void checkStatusFiles() {
         StatusFile.unreadable(backend)
                 .forEach((handle, why) -> findings.add(new CheckFinding.DamagedFile(handle.path(), why)));
+    }
+
+    /** The repository of the volume data opens without its config file, so only this shows that the disk cannot read it. */
+    private void checkConfig() {
+        try {
+            var _ = backend.load(Handle.CONFIG);
+        } catch (MissingFileException writtenByTheNextVolumeBackup) {
+            return;
+        } catch (Problem e) {
+            findings.add(new CheckFinding.DamagedFile(Handle.CONFIG.path(), DamageReason.ofOrThrow(e)));
+        }
     }
 
     private void checkKeys() {

@@ -4,6 +4,7 @@ import dev.jangada.problem.Message;
 
 /** The messages of the parts of a scheduled run. */
 enum PartMessage implements Message {
+    BAD_SECTOR_GONE,
     VOLUMES_REPEATED,
     BACKUP_REPEATED,
     STATE_DIRECTORY,

@@ -82,11 +82,15 @@ record PartRunner(
             lock.abandonedSince().ifPresent(begun -> part.reportKilled(report, begun));
             var retries = new StepRetries(listener, retryTimeout(part));
             var fullDisk = new FullDisk(repository, locale);
+            var badSectors = new BadSectorReport(repository);
             List<Work> works = part.works(retries).stream()
                     .map(work -> new Work(
                             work.step(),
                             work.due(),
-                            () -> explained(part, work.step(), () -> retries.until(() -> fullDisk.run(work)))))
+                            () -> explained(
+                                    part,
+                                    work.step(),
+                                    () -> badSectors.after(work.step(), retries.until(() -> fullDisk.run(work))))))
                     .toList();
             RunStatus status = new StepRunner(
                             cluster.backups().requireClusterName(),

@@ -163,30 +163,36 @@ class UnreadableFilesTest extends SimulatedLives {
             machine.monitor.takeMessages();
             file.disk.failReadsOf(file.name);
             Instant start = life.time.now();
-            int notifications = 1;
+
+            boolean isRead = true;
             if (file.isEssential() && file.disk.equals(machine.disk)) {
                 assertThat(machine.run(Commands::scheduleRun).orElseThrow().exitCode())
                         .isNotEqualTo(ExitCode.DONE);
             } else {
                 record();
-                // The recorder deletes a recent file whose changes are folded, so no run comes across it.
-                notifications = file.disk.find(file.name).isPresent() ? 1 : 0;
-                machine.run(Commands::scheduleRun);
+                isRead = runReads(file);
                 checkBackup(machine.disk, start, Optional.of(record()));
                 if (!file.isEssential()) {
                     checkBackup(copy, start, Optional.empty());
                 }
             }
             life.time.pass(Duration.ofSeconds(1));
-            machine.run(Commands::scheduleRun);
+            isRead |= runReads(file);
 
             assertThat(machine.monitor.takeMessages().stream().filter(message -> !message.endsWith(" ok")))
                     .as("the notifications of two runs")
-                    .hasSize(notifications);
+                    .hasSize(isRead ? 1 : 0);
             if (file.isEssential()) {
                 assertThat(machine.monitor.lastMessage().path("text").asText())
                         .contains("Input/output error", "jangada repository init");
             }
+        }
+
+        /** Makes a scheduled run, and returns whether it has asked for a file. Only the recorder reads some, which warns by itself. */
+        private boolean runReads(StoredFile file) {
+            file.disk.loaded.clear();
+            machine.run(Commands::scheduleRun);
+            return file.disk.loaded.contains(file.name);
         }
 
         /** Restores the newest backup with its volumes, as a new machine does. */
