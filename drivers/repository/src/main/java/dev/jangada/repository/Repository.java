@@ -8,6 +8,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.backend.RetryingBackend;
+import dev.jangada.repository.backend.UnreadableFiles;
 import dev.jangada.repository.backend.UploadLock;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
@@ -535,9 +536,11 @@ public final class Repository implements AutoCloseable {
         return index.suspects();
     }
 
-    /** Returns the first file that the storage could not read for this process, as on a bad sector. Makes no request. */
-    public Optional<Problem> firstUnreadable() {
-        return direct instanceof RetryingBackend storage ? storage.firstUnreadable() : Optional.empty();
+    /** Returns the files that the storage could not read for this process, as on a bad sector; empty if there are none. Makes no request. */
+    public Optional<UnreadableFiles> unreadableFiles() {
+        return direct instanceof RetryingBackend storage && storage.unreadable().hasAny()
+                ? Optional.of(storage.unreadable())
+                : Optional.empty();
     }
 
     /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */

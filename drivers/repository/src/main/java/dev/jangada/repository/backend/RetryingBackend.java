@@ -94,9 +94,9 @@ public final class RetryingBackend implements Backend {
         return unreadable.read(handle, read, () -> confirmingAbsence(handle, read));
     }
 
-    /** The first file, here or in a nested storage, that could not be read although others could. */
-    public Optional<Problem> firstUnreadable() {
-        return unreadable.first();
+    /** The files, here and in nested storages, that could not be read although others could. */
+    public UnreadableFiles unreadable() {
+        return unreadable;
     }
 
     @Override

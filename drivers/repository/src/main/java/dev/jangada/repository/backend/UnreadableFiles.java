@@ -3,10 +3,11 @@ package dev.jangada.repository.backend;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.messages.RepositoryMessage;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Tells a file that cannot be read, as on a bad sector, from a storage that is down. Only the first is damage, which the next backup must
  * survive. The evidence is that the file fails before and after the storage has delivered another. Thread-safe.
  */
-final class UnreadableFiles {
+public final class UnreadableFiles {
 
     private final Backend storage;
     private final @Nullable UnreadableFiles outer;
     private final RetryPolicy once;
 
-    /** The first failure here or in a nested repository. */
-    private final AtomicReference<@Nullable Problem> first;
+    /** The failures here and in nested repositories, by the locations of their files. */
+    private final Map<String, Failure> failures;
 
     private final Set<String> known = ConcurrentHashMap.newKeySet();
 
@@ -29,7 +30,7 @@ final class UnreadableFiles {
     UnreadableFiles(Backend storage, RetryPolicy policy, @Nullable UnreadableFiles outer) {
         this.storage = storage;
         this.outer = outer;
-        this.first = outer == null ? new AtomicReference<>() : outer.first;
+        this.failures = outer == null ? new ConcurrentHashMap<>() : outer.failures;
         this.once = RetryPolicy.silent(policy.backoff().withRetries(0));
     }
 
@@ -65,13 +66,35 @@ final class UnreadableFiles {
                     handle,
                     storage.location(),
                     problem.localized().arguments().getLast());
-            first.compareAndSet(null, failure);
+            failures.put(storage.location() + "/" + handle, new Failure(failure, () -> exists(handle)));
             throw failure;
         }
     }
 
-    Optional<Problem> first() {
-        return Optional.ofNullable(first.get());
+    private record Failure(Problem problem, BooleanSupplier exists) {}
+
+    /** Whether this process has come across one. Makes no request. */
+    public boolean hasAny() {
+        return !failures.isEmpty();
+    }
+
+    /** The failure of a file that has been deleted since. */
+    public Optional<Problem> ofDeleted() {
+        return failures.values().stream()
+                .filter(failure -> !failure.exists().getAsBoolean())
+                .map(Failure::problem)
+                .findFirst();
+    }
+
+    private boolean exists(Handle handle) {
+        try {
+            var _ = storage.size(handle);
+            return true;
+        } catch (MissingFileException deleted) {
+            return false;
+        } catch (Problem | TransientException unknown) {
+            return true;
+        }
     }
 
     private static boolean mayConcernOneFile(Problem problem) {

@@ -5,13 +5,15 @@ import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.UnreadableFiles;
 import java.util.Optional;
 
 /** Makes a prune partial if it has removed an unreadable file that no step has reported. Nobody else would tell the user that the disk is failing. */
 final class BadSectorReport {
 
     private final SharedRepository repository;
-    private boolean hasReportedProblem;
+    private boolean isReported;
 
     BadSectorReport(SharedRepository repository) {
         this.repository = repository;
@@ -19,13 +21,17 @@ final class BadSectorReport {
 
     /** Receives the result of each step of a part, in order. */
     Done after(Step step, Done done) {
-        hasReportedProblem |= done.incomplete().isPresent();
-        if (step != Step.PRUNE || hasReportedProblem || done.skipped().isPresent()) {
+        isReported |= done.incomplete().isPresent();
+        UnreadableFiles unreadable =
+                repository.ifOpen().flatMap(Repository::unreadableFiles).orElse(null);
+        if (unreadable == null || isReported || step == Step.FORGET) {
             return done;
         }
-        Problem failure = repository.get().firstUnreadable().orElse(null);
-        // The status reports damage that is still there.
-        if (failure == null || OpenDamage.read(repository.get()).problem().isPresent()) {
+        // The status reports damage that was known before the removals, or is still there.
+        isReported = OpenDamage.read(repository.get()).problem().isPresent();
+        Problem failure =
+                step == Step.PRUNE && !isReported ? unreadable.ofDeleted().orElse(null) : null;
+        if (failure == null) {
             return done;
         }
         var report = new Problem(

@@ -4,6 +4,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,6 +45,11 @@ final class SharedRepository implements AutoCloseable {
             onOpened.accept(open);
         }
         return open;
+    }
+
+    /** Empty if no step has opened it. */
+    synchronized Optional<Repository> ifOpen() {
+        return Optional.ofNullable(repository);
     }
 
     /**
