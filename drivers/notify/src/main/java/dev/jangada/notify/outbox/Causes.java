@@ -24,4 +24,9 @@ public record Causes(Set<String> shows, Set<String> followsFrom, String attempt)
     boolean isExplainedBy(Set<String> faults) {
         return !followsFrom.isEmpty() && faults.containsAll(followsFrom);
     }
+
+    /** Whether it only repeats a fault instead of being an attempt of its own. It then has the name of that fault as its attempt. */
+    boolean repeatsFault() {
+        return followsFrom.contains(attempt);
+    }
 }

@@ -79,6 +79,14 @@ final class StateChange {
             role = same.get().role();
         } else if (!causes.followsFrom().isEmpty() && isOfExplainedAttempt(topic, causes.attempt())) {
             role = Role.CONSEQUENCE;
+        } else if (causes.repeatsFault()
+                && known.filter(before -> before.role() == Role.CONSEQUENCE
+                                && before.causes()
+                                        .followsFrom()
+                                        .equals(finding.causes().followsFrom()))
+                        .isPresent()) {
+            // Its fault was notified, and may end in the check that follows.
+            role = Role.CONSEQUENCE;
         }
         state.problems.add(new Open(
                 topic.code(),
