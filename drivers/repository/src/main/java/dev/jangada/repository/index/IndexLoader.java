@@ -24,7 +24,7 @@ public final class IndexLoader {
 
     private IndexLoader() {}
 
-    /** Loads all index files. The headers of the packs stand in for a damaged one. */
+    /** Loads all index files. If one is damaged, the headers of the packs are read instead. */
     public static MasterIndex load(EncryptedFiles files) {
         var index = new MasterIndex();
         readInto(index, files, list(files), (_, _) -> {});

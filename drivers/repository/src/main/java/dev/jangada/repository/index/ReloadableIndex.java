@@ -27,7 +27,7 @@ public final class ReloadableIndex {
         this.read = read;
     }
 
-    /** Loads all index files. The headers of the packs stand in for a damaged one. */
+    /** Loads all index files. If one is damaged, the headers of the packs are read instead. */
     public static ReloadableIndex load(EncryptedFiles files) {
         List<Id> ids = files.list(FileKind.INDEX);
         var known = new MasterIndex();
