@@ -16,12 +16,11 @@ import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
-import dev.jangada.repository.crypto.SigningKey;
 import dev.jangada.repository.documents.DamageLog;
-import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
 import dev.jangada.repository.documents.StatusFile;
+import dev.jangada.repository.documents.StatusFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.RepositoryConfig;
 import dev.jangada.repository.index.IndexLoader;
@@ -116,7 +115,6 @@ public final class Repository implements AutoCloseable {
 
     private static RecordFiles recordFiles(
             Backend direct, UnlockedRepository opening, RepositoryOptions options, FileKind kind) {
-
         return new RecordFiles(
                 new EncryptedFiles(direct, opening.key()),
                 kind,
@@ -136,7 +134,6 @@ public final class Repository implements AutoCloseable {
             Optional<RecordFiles> recordFiles) {
         this.outer = outer;
         this.ownRecord = recordFiles;
-
         this.connection = connection;
         this.damageLog = outer == null ? new DamageLog(new RecentFiles(direct, opening.key())) : outer.damageLog;
         this.scope = outer == null ? DamageLog.Scope.OUTER : DamageLog.Scope.NESTED;
@@ -543,38 +540,9 @@ public final class Repository implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Returns the key that authenticates the files in {@code status/}. It cannot decrypt anything. */
-    public SigningKey statusKey() {
-        return StatusFile.keyOf(unlocked.key());
-    }
-
-    /** Returns the content of a file in {@code status/}; empty if it is missing, unreadable or not authentic. */
-    public Optional<String> loadStatus(String name) {
-        try {
-            return StatusFile.load(direct::load, name)
-                    .filter(file -> file.isSignedWith(statusKey()))
-                    .map(StatusFile::content);
-        } catch (Problem problem) {
-            if (!DamageReason.isReadFailure(problem)) {
-                throw problem;
-            }
-            // Its writer replaces it, and a check reports it until then.
-            return Optional.empty();
-        }
-    }
-
-    /** Creates or replaces a file in {@code status/}, which can be read without a passphrase. */
-    public void saveStatus(String name, String json) {
-        requireSame();
-        StatusFile.save(direct, name, json, statusKey());
-    }
-
-    /** Removes the files in {@code status/} that the storage cannot read, and returns their paths. Readers already take them for absent. */
-    public List<String> removeUnreadableStatus() {
-        requireSame();
-        List<Handle> unreadable = List.copyOf(StatusFile.unreadable(direct).keySet());
-        unreadable.forEach(direct::remove);
-        return unreadable.stream().map(Handle::path).toList();
+    /** Returns the files in {@code status/}. */
+    public StatusFiles status() {
+        return new StatusFiles(direct, StatusFile.keyOf(unlocked.key()), this::requireSame);
     }
 
     private BlobReader readAhead(ReloadableIndex known) {
@@ -664,22 +632,12 @@ public final class Repository implements AutoCloseable {
         return check(CheckScope.structureAnd(read), progress);
     }
 
-    /**
-     * Checks the repository. The packs in the {@link #damageLog} and the {@link #suspectPacks} are always read, so that a good result never hides a bad one.
-     * For the same reason, all other files are read while damage is known, or if the storage cannot hold the log.
-     */
+    /** Checks the repository. What the {@link #damageLog} and the {@link #suspectPacks} name is always read. */
     public CheckReport check(CheckScope wanted, CheckProgress progress) {
         requireSame();
-        DamageLog.State known = damageLog.read(scope);
-        CheckScope read = wanted;
-        if (!known.isEmpty()) {
-            read = CheckScope.structureAnd(wanted.packs())
-                    .and(pack -> known.damage().packs().contains(pack)
-                            || !known.unreadable().isEmpty());
-        } else if (wanted.share().isPresent()
-                && (outer == null ? direct : outer.direct).checkRecentFiles().isPresent()) {
-            read = wanted.withAllFiles();
-        }
+        Backend withLog = outer == null ? direct : outer.direct;
+        CheckScope read = wanted.covering(
+                damageLog.read(scope), () -> withLog.checkRecentFiles().isEmpty());
         return maintenance.check(read, storedRecords(), progress);
     }
 

@@ -328,7 +328,7 @@ class DamageAdviceTest {
                 case INDEX, VOLUME_INDEX -> spoil(first(files.resolve("index")), isUnreadable, 40);
                 case SNAPSHOT, VOLUME_SNAPSHOT -> spoil(files.resolve("snapshots/" + chosen.id()), isUnreadable, 40);
                 case STATUS -> {
-                    outer.saveStatus("scrub.json", "{}");
+                    outer.status().save("scrub.json", "{}");
                     spoil(files.resolve("status/scrub.json"), isUnreadable, 0);
                 }
                 case SPARE_KEY ->

@@ -34,13 +34,17 @@ class FleetOverviewTest {
 
     private void addRecorder(String name, Duration sinceReport, Duration lag) throws IOException {
         try (Repository repository = fleet.add(name, "")) {
-            repository.saveStatus(
-                    StatusDocument.FILE,
-                    TestFleet.document(name, now).replace("\"recorder\":false", "\"recorder\":true"));
+            repository
+                    .status()
+                    .save(
+                            StatusDocument.FILE,
+                            TestFleet.document(name, now).replace("\"recorder\":false", "\"recorder\":true"));
             Instant written = now.minus(sinceReport);
-            repository.saveStatus(
-                    RecorderDocument.FILE,
-                    new RecorderDocument(name, written, "jangada 9.9", written.minus(lag)).json());
+            repository
+                    .status()
+                    .save(
+                            RecorderDocument.FILE,
+                            new RecorderDocument(name, written, "jangada 9.9", written.minus(lag)).json());
         }
     }
 
@@ -171,17 +175,20 @@ class FleetOverviewTest {
     void recordersInASharedRepositoryLeaveTheOtherClustersStatusAlone() throws IOException {
         Path recorder = fleet.statusFile("a").resolveSibling(RecorderDocument.FILE);
         try (Repository repository = fleet.add("a", "")) {
-            repository.saveStatus(
-                    StatusDocument.FILE,
-                    TestFleet.document("a", now).replace("\"recorder\":false", "\"recorder\":true"));
+            repository
+                    .status()
+                    .save(
+                            StatusDocument.FILE,
+                            TestFleet.document("a", now).replace("\"recorder\":false", "\"recorder\":true"));
             String before = Files.readString(fleet.statusFile("a"));
 
             new StatusPublisher(fleet.cluster("a"), "b", repository, Clock.systemUTC()).recorded(now);
 
             assertThat(fleet.statusFile("a")).hasContent(before);
             assertThat(recorder).doesNotExist();
-            repository.saveStatus(
-                    RecorderDocument.FILE, new RecorderDocument("b", now, "jangada 9.9", Instant.EPOCH).json());
+            repository
+                    .status()
+                    .save(RecorderDocument.FILE, new RecorderDocument("b", now, "jangada 9.9", Instant.EPOCH).json());
         }
         assertThat(fleet.summaries()).containsExactly("a: ok");
     }

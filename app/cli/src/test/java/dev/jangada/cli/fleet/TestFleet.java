@@ -72,7 +72,7 @@ record TestFleet(Path folder) {
     /** Adds a cluster with a changed {@link #document}. */
     void addReporting(String name, Instant lastRun, UnaryOperator<String> change) throws IOException {
         try (Repository repository = add(name, "")) {
-            repository.saveStatus(StatusDocument.FILE, change.apply(document(name, lastRun)));
+            repository.status().save(StatusDocument.FILE, change.apply(document(name, lastRun)));
         }
     }
 

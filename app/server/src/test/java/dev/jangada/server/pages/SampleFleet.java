@@ -61,7 +61,7 @@ final class SampleFleet {
     SampleCluster withBackups(String cluster) throws IOException {
         SampleCluster sample = SampleCluster.lost(directory(cluster)).withBackups();
         try (Repository repository = sample.repository()) {
-            repository.saveStatus(StatusDocument.FILE, document(Duration.ofHours(3), false, false));
+            repository.status().save(StatusDocument.FILE, document(Duration.ofHours(3), false, false));
         }
         return sample;
     }
@@ -77,9 +77,12 @@ final class SampleFleet {
     void reporting(Duration age, boolean hasFailedDrill, List<String> clusters) throws IOException {
         Instant now = Instant.now();
         try (Repository repository = scratch.repository()) {
-            repository.saveStatus(StatusDocument.FILE, document(age, hasFailedDrill, true));
-            repository.saveStatus(
-                    RecorderDocument.FILE, new RecorderDocument("production", now, TOOL, now.minusSeconds(4)).json());
+            repository.status().save(StatusDocument.FILE, document(age, hasFailedDrill, true));
+            repository
+                    .status()
+                    .save(
+                            RecorderDocument.FILE,
+                            new RecorderDocument("production", now, TOOL, now.minusSeconds(4)).json());
         }
         for (String cluster : clusters) {
             if (!Files.exists(directory(cluster).resolve("jangada.yaml"))) {

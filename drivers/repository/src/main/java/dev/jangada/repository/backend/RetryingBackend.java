@@ -164,7 +164,6 @@ public final class RetryingBackend implements Backend {
 
     private Map<String, Long> listed(FileKind kind, BiConsumer<String, String> archived) {
         var files = new LinkedHashMap<String, Long>();
-
         for (int left = listings(); left > 0; left--) {
             trying(() -> {
                 inner.list(kind, Listing.of(files::put, archived));

@@ -1,10 +1,12 @@
 package dev.jangada.repository.check;
 
+import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.read.Snapshots;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a check reads from the storage.
@@ -26,9 +28,19 @@ public record CheckScope(PackSelection packs, boolean isThorough, Optional<PackS
         return new CheckScope(pack -> packs.includes(pack) || more.includes(pack), isThorough, share);
     }
 
-    /** Returns a copy that reads all files except packs. */
-    public CheckScope withAllFiles() {
-        return new CheckScope(packs, isThorough, Optional.empty());
+    /**
+     * Widens this scope so that a good result never hides a bad one: by the packs of the damage log, and by all other files while damage is
+     * known, or if the storage cannot hold that log.
+     */
+    public CheckScope covering(DamageLog.State known, BooleanSupplier canHoldLog) {
+        if (!known.isEmpty()) {
+            return structureAnd(packs)
+                    .and(pack -> known.damage().packs().contains(pack)
+                            || !known.unreadable().isEmpty());
+        }
+        return share.isEmpty() || canHoldLog.getAsBoolean()
+                ? this
+                : new CheckScope(packs, isThorough, Optional.empty());
     }
 
     /** Whether only a share of so many files of a kind is read. */

@@ -77,7 +77,6 @@ public final class DamageReason {
             case MalformedException malformed -> of(malformed);
             case MissingFileException missing -> of(missing);
             case TruncatedFileException truncated -> of(truncated);
-
             case null, default -> LocalizedMessage.of(DamageMessage.AS_TOLD, problem);
         };
     }

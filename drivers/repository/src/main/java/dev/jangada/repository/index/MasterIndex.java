@@ -79,7 +79,6 @@ public final class MasterIndex {
     /** Adds the packs of an index file that this process has saved. */
     public synchronized void addSaved(Id file, Map<Id, List<PackedBlob>> contents) {
         savedFiles.add(file);
-
         contents.forEach(this::add);
     }
 

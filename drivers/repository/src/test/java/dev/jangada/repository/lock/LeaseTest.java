@@ -208,13 +208,13 @@ class LeaseTest {
     void resticRespectsALeaseAndIgnoresTheStatusDocument() {
         Restic restic = Restic.on(directory, Play.PASSPHRASE);
         try (Repository pod = openInPod(new LocalBackend(directory))) {
-            pod.saveStatus("cluster.json", "{}");
+            pod.status().save("cluster.json", "{}");
             try (RepositoryLock _ = pod.locks().lockShared()) {
                 assertThat(restic.run("prune").text()).contains("already locked");
             }
             restic.must("prune");
             restic.mustCheckClean();
-            assertThat(pod.loadStatus("cluster.json")).contains("{}");
+            assertThat(pod.status().load("cluster.json")).contains("{}");
         }
     }
 }

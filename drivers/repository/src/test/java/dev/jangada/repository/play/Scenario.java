@@ -66,7 +66,7 @@ public final class Scenario {
             WrittenSnapshot first = Play.save(repository, tree(folder, 1), Optional.empty());
             WrittenSnapshot second = Play.save(repository, tree(folder, 2), Optional.empty());
             Play.save(repository.createNested(), folder.resolve("tree"), Optional.empty());
-            repository.saveStatus("cluster.json", "{}");
+            repository.status().save("cluster.json", "{}");
             repository.forget(List.of(first.id()));
             assertThat(repository
                             .prune(new PruneOptions(0, 0), _ -> true)
@@ -77,7 +77,7 @@ public final class Scenario {
             Path read = Files.createDirectory(folder.resolve("read"));
             FileTree.read(repository.tree(second.snapshot().tree()), read);
             assertThat(FileTree.contents(read)).isEqualTo(FileTree.contents(folder.resolve("tree")));
-            assertThat(repository.loadStatus("cluster.json")).contains("{}");
+            assertThat(repository.status().load("cluster.json")).contains("{}");
             migrate(repository);
             assertThat(repository.locks().list()).isEmpty();
         }

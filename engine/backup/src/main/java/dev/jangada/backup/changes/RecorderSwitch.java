@@ -58,12 +58,12 @@ public enum RecorderSwitch {
         ObjectNode document = load(repository);
         if (!entry.equals(document.path(CLUSTERS).path(cluster))) {
             document.withObjectProperty(CLUSTERS).set(cluster, entry);
-            repository.saveStatus(FILE, document.toString());
+            repository.status().save(FILE, document.toString());
         }
     }
 
     private static ObjectNode load(Repository repository) {
-        Optional<String> stored = repository.loadStatus(FILE);
+        Optional<String> stored = repository.status().load(FILE);
         try {
             return stored.isEmpty()
                     ? ChangesJson.document()

@@ -24,7 +24,8 @@ public record LockRecord(Optional<Renewal> renewal, Optional<String> failure) {
     /** Reads the document. One that is missing, not authentic or malformed says nothing. */
     public static LockRecord read(Repository repository) {
         try {
-            JsonNode json = Json.mapper().readTree(repository.loadStatus(FILE).orElse("{}"));
+            JsonNode json =
+                    Json.mapper().readTree(repository.status().load(FILE).orElse("{}"));
             return new LockRecord(
                     json.optional("until")
                             .map(until -> new Renewal(
@@ -40,7 +41,7 @@ public record LockRecord(Optional<Renewal> renewal, Optional<String> failure) {
     }
 
     public void save(Repository repository) {
-        repository.saveStatus(FILE, json().toString());
+        repository.status().save(FILE, json().toString());
     }
 
     public ObjectNode json() {

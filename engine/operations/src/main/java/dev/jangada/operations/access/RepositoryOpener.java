@@ -249,7 +249,8 @@ public final class RepositoryOpener {
                 .filter(_ -> RepositoryChoice.location(choice.first())
                         .filter(location::isSamePlace)
                         .isPresent())
-                .ifPresent(member -> member.rememberStatusKey(user.folders(), repository.statusKey()));
+                .ifPresent(member -> member.rememberStatusKey(
+                        user.folders(), repository.status().key()));
         MoveWitness.follow(user, location, repository, records(user.folders()));
         return repository;
     }

@@ -26,14 +26,15 @@ public record RescueMarker(String source, Optional<Instant> before) {
 
     /** Whether this rescue has begun in a repository. */
     public boolean isIn(Repository target) {
-        return target.loadStatus(NAME)
+        return target.status()
+                .load(NAME)
                 .filter(List.of(json(false), json(true))::contains)
                 .isPresent();
     }
 
     /** Creates or replaces the document. */
     public void save(Repository target, boolean isDone) {
-        target.saveStatus(NAME, json(isDone));
+        target.status().save(NAME, json(isDone));
     }
 
     private String json(boolean isDone) {

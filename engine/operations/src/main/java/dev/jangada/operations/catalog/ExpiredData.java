@@ -46,7 +46,7 @@ public final class ExpiredData {
         var keys = new LinkedHashSet<String>();
         try {
             Json.mapper()
-                    .readTree(copy.loadStatus(FILE).orElse("{}"))
+                    .readTree(copy.status().load(FILE).orElse("{}"))
                     .path("keys")
                     .forEach(key -> keys.add(key.asText()));
         } catch (IOException | Problem copiedOnceMore) {
@@ -91,7 +91,7 @@ public final class ExpiredData {
         ObjectNode json = Json.object().put("formatVersion", 1);
         keys.stream().skip(Math.max(0, keys.size() - MAX_KEYS)).forEach(json.putArray("keys")::add);
         try {
-            copy.saveStatus(FILE, json.toString());
+            copy.status().save(FILE, json.toString());
         } catch (Problem copiedOnceMore) {
             // Freeing space must work on a full disk, and on servers without status files.
             return;

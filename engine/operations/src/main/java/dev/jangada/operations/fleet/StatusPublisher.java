@@ -143,7 +143,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
             return;
         }
         var document = new RecorderDocument(name, clock.instant(), cluster.tool(), storedUpTo);
-        repository.saveStatus(RecorderDocument.FILE, document.json());
+        repository.status().save(RecorderDocument.FILE, document.json());
         if (stored.filter(StatusDocument::hasRecorder).isEmpty()) {
             DocumentDraft draft = draft();
             draft.refresh(backups());
@@ -153,9 +153,11 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
     }
 
     private void save(DocumentDraft draft) {
-        repository.saveStatus(
-                StatusDocument.FILE,
-                draft.document(name, clock.instant(), cluster.tool()).json());
+        repository
+                .status()
+                .save(
+                        StatusDocument.FILE,
+                        draft.document(name, clock.instant(), cluster.tool()).json());
     }
 
     /** The settings of a machine that only updates copies do not say what the cluster's protection is. */
@@ -178,7 +180,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
 
     /** The stored document, if it is authentic and readable. */
     private Optional<StatusDocument> stored() {
-        return repository.loadStatus(StatusDocument.FILE).flatMap(StatusPublisher::ifReadable);
+        return repository.status().load(StatusDocument.FILE).flatMap(StatusPublisher::ifReadable);
     }
 
     /** The stored document, unless it is about another cluster. */

@@ -120,7 +120,6 @@ public final class CheckRepository {
         }
 
         private Scrub and(Scrub other) {
-
             return new Scrub(
                     bytesRead + other.bytesRead,
                     open.and(other.open),
@@ -251,7 +250,7 @@ public final class CheckRepository {
 
     private Optional<ScrubPosition> position(String file) {
         try {
-            return repository.loadStatus(file).flatMap(ScrubPosition::parse);
+            return repository.status().load(file).flatMap(ScrubPosition::parse);
         } catch (Problem reportedWhenSaving) {
             return Optional.empty();
         }
@@ -259,7 +258,7 @@ public final class CheckRepository {
 
     private Optional<Problem> save(String file, ScrubPosition position) {
         try {
-            repository.saveStatus(file, position.json());
+            repository.status().save(file, position.json());
             return Optional.empty();
         } catch (Problem problem) {
             return Optional.of(new Problem(problem, ExitCode.DONE, UpkeepMessage.SCRUB_NOT_RECORDED, problem));

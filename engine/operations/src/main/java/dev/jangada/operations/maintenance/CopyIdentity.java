@@ -149,7 +149,7 @@ public final class CopyIdentity {
         var addresses = new TreeSet<String>();
         try {
             Json.mapper()
-                    .readTree(repository.loadStatus(FILE).orElse("{}"))
+                    .readTree(repository.status().load(FILE).orElse("{}"))
                     .path("addresses")
                     .forEach(address -> addresses.add(address.asText()));
             return addresses;
@@ -165,7 +165,7 @@ public final class CopyIdentity {
         ObjectNode json = Json.object().put("formatVersion", 1);
         addresses.forEach(json.putArray("addresses")::add);
         try {
-            repository.saveStatus(FILE, json.toString());
+            repository.status().save(FILE, json.toString());
         } catch (Problem allAreComparedNextTime) {
             // Some servers have no status files.
             return;

@@ -150,7 +150,6 @@ final class Losses {
             }
             if (finding instanceof CheckFinding.DamagedFile file) {
                 String path = file.path();
-
                 LossKind kind =
                         path.startsWith(FileKind.RECENT.directory() + "/") ? LossKind.CHANGES : byCause(file.why());
                 losses.add(kind.loss(directory + path, "", directory + path));

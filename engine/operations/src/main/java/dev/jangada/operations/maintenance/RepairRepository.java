@@ -83,13 +83,6 @@ public final class RepairRepository {
         }
     }
 
-    /** As {@link AcceptLosses} without a terminal. Returns what was accepted. */
-    public static VanishedSnapshots acceptLosses(Cluster cluster, Repository repository) {
-        return new AcceptLosses(cluster, repository)
-                .run(AcceptLosses.Listener.UNATTENDED)
-                .losses();
-    }
-
     /** Repairs as {@link #run}, but takes the exclusive lock for an index only if that lacks packs. */
     static Result beforeAccepting(Cluster cluster, Repository repository) {
         return repair(cluster, repository, false, RepairRepository::hasIncompleteIndex);
@@ -113,7 +106,7 @@ public final class RepairRepository {
             for (String file : repository.nestedRepository().repairConfigAndKeys()) {
                 cluster.notices().announce(new Problem(ExitCode.DONE, UpkeepMessage.DERIVED_FILE_REPLACED, file));
             }
-            for (String file : repository.removeUnreadableStatus()) {
+            for (String file : repository.status().removeUnreadable()) {
                 cluster.notices()
                         .announce(new Problem(
                                 ExitCode.DONE, UpkeepMessage.STATUS_FILE_REMOVED, file, repository.location()));

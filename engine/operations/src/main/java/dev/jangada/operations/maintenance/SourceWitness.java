@@ -38,7 +38,7 @@ record SourceWitness(Repository source, Repository copy) {
     }
 
     private Optional<RecordOfSnapshots.Position> remembered() throws IOException {
-        JsonNode json = Json.mapper().readTree(copy.loadStatus(FILE).orElse("{}"));
+        JsonNode json = Json.mapper().readTree(copy.status().load(FILE).orElse("{}"));
         return json.path("repository").asText().equals(source.configuration().id())
                 ? Optional.of(new RecordOfSnapshots.Position(
                         Id.parse(json.path("file").asText()),
@@ -68,14 +68,17 @@ record SourceWitness(Repository source, Repository copy) {
         try {
             source.record()
                     .positionOf(newest.id())
-                    .ifPresent(position -> copy.saveStatus(
-                            FILE,
-                            Json.object()
-                                    .put("formatVersion", 1)
-                                    .put("repository", source.configuration().id())
-                                    .put("file", position.file().toString())
-                                    .put("generation", position.generation())
-                                    .toString()));
+                    .ifPresent(position -> copy.status()
+                            .save(
+                                    FILE,
+                                    Json.object()
+                                            .put("formatVersion", 1)
+                                            .put(
+                                                    "repository",
+                                                    source.configuration().id())
+                                            .put("file", position.file().toString())
+                                            .put("generation", position.generation())
+                                            .toString()));
         } catch (Problem comparedWithTheOlderOne) {
             return;
         }

@@ -344,7 +344,6 @@ final class BackupSteps implements PartSteps {
     }
 
     private Done forgetNow(RetentionPolicy policy) {
-
         ForgetBackups.Result result = ForgetBackups.plan(
                         cluster.withName(Optional.of(name)),
                         repository.get(),

@@ -90,7 +90,6 @@ final class CopyVerification implements Due {
     }
 
     private Done readShare() {
-
         List<Scrub> shares = scrub();
         long bytes = shares.stream().mapToLong(Scrub::bytesRead).sum();
         if (heal.test(open(shares))) {

@@ -116,7 +116,8 @@ final class ExpectedProtection {
     private Optional<ReportedRun> reportedRun(Repository repository) {
         try {
             Optional<StatusDocument> document = repository
-                    .loadStatus(StatusDocument.FILE)
+                    .status()
+                    .load(StatusDocument.FILE)
                     .map(StatusDocument::parse)
                     .filter(stored -> stored.cluster().equals(name));
             pause = SchedulePause.later(pause, document.flatMap(StatusDocument::pause));

@@ -111,7 +111,7 @@ class RescueTest extends OnServer {
         nights.recordUpTo(2);
         var _ = nights.repository().forget(List.of(forgotten.id()));
         var _ = nights.repository().prune(new PruneOptions(0, 0), _ -> true);
-        byte[] oldKey = nights.repository().statusKey().sign(new byte[1]);
+        byte[] oldKey = nights.repository().status().key().sign(new byte[1]);
         RepositoryOpener opener = nights.cluster().repository();
 
         overwrite("");
@@ -134,7 +134,7 @@ class RescueTest extends OnServer {
         assertThat(result.changes().values()).extracting(Point::revision).containsExactly(3L);
         assertIntact(2, "data@0", "data@1");
         try (Repository rescued = openRescued()) {
-            assertThat(rescued.statusKey().sign(new byte[1])).isNotEqualTo(oldKey);
+            assertThat(rescued.status().key().sign(new byte[1])).isNotEqualTo(oldKey);
             assertThat(RepositoryCatalog.of(rescued).moments(StoredNights.CLUSTER))
                     .isNotEmpty();
         }

@@ -106,17 +106,20 @@ class DamageTest {
         return opened(repository -> {
             for (String file : List.of("scrub.json", "volumescrub.json")) {
                 repository
-                        .loadStatus(file)
+                        .status()
+                        .load(file)
                         .flatMap(ScrubPosition::parse)
-                        .ifPresent(last -> repository.saveStatus(
-                                file,
-                                new ScrubPosition(
-                                                last.next(),
-                                                last.at().minus(Duration.ofDays(1)),
-                                                last.interval(),
-                                                last.owed(),
-                                                last.limit())
-                                        .json()));
+                        .ifPresent(last -> repository
+                                .status()
+                                .save(
+                                        file,
+                                        new ScrubPosition(
+                                                        last.next(),
+                                                        last.at().minus(Duration.ofDays(1)),
+                                                        last.interval(),
+                                                        last.owed(),
+                                                        last.limit())
+                                                .json()));
             }
             return new CheckRepository(stored.cluster(), repository).scrub();
         });

@@ -218,7 +218,7 @@ class DamagedSnapshotFilesTest {
         assertFails("damaged-file", this::prune);
         damage(stored, backup.id());
 
-        var _ = RepairRepository.acceptLosses(stored.cluster(), stored.repository());
+        var _ = new AcceptLosses(stored.cluster(), stored.repository()).run(AcceptLosses.Listener.UNATTENDED);
 
         assertThat(unknown).doesNotExist();
         assertThat(repair(stored)).isTrue();

@@ -142,7 +142,7 @@ class RepairRepositoryTest {
 
         assertThat(pack).exists();
 
-        var _ = RepairRepository.acceptLosses(stored.cluster(), stored.repository());
+        var _ = new AcceptLosses(stored.cluster(), stored.repository()).run(AcceptLosses.Listener.UNATTENDED);
         prune(stored.cluster());
         assertThat(pack).doesNotExist();
     }

@@ -296,7 +296,7 @@ class RepositoryMoveTest {
 
         void accept() {
             try (Repository repository = cluster().repository().open()) {
-                var _ = RepairRepository.acceptLosses(cluster(), repository);
+                var _ = new AcceptLosses(cluster(), repository).run(AcceptLosses.Listener.UNATTENDED);
             }
         }
 

@@ -13,6 +13,7 @@ import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.drill.StoredDrills;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.forget.PinBackup;
+import dev.jangada.operations.maintenance.AcceptLosses;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.CopyBackups;
 import dev.jangada.operations.maintenance.CopyTarget;
@@ -146,7 +147,7 @@ final class Commands {
 
     static boolean acceptLosses(Cluster cluster) {
         return inRepository(cluster, repository -> {
-            var _ = RepairRepository.acceptLosses(cluster, repository);
+            var _ = new AcceptLosses(cluster, repository).run(AcceptLosses.Listener.UNATTENDED);
             return true;
         });
     }

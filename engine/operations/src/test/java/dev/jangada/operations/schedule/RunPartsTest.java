@@ -148,7 +148,8 @@ class RunPartsTest {
                     .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE);
             // All packs are due.
             copy.repository()
-                    .saveStatus("scrub.json", new ScrubPosition(0, Instant.now(), Duration.ofDays(1), 1, 1).json());
+                    .status()
+                    .save("scrub.json", new ScrubPosition(0, Instant.now(), Duration.ofDays(1), 1, 1).json());
             stored.beforeCall((call, file) -> {
                 if (call.startsWith("load") && file instanceof Handle handle && handle.kind() == FileKind.PACK) {
                     throw new Problem(ExitCode.FAILED, RepositoryMessage.NOT_ALLOWED, handle);

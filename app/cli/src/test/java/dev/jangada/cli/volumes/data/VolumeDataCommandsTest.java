@@ -658,7 +658,9 @@ class VolumeDataCommandsTest {
             try (var backend = new LocalBackend(Path.of(fixture.url()));
                     Repository repository = Repository.open(
                             backend, BackupFixture.PASSPHRASE.toCharArray(), RepositoryOptions.defaults())) {
-                repository.saveStatus("volumescrub.json", new ScrubPosition(0, NOW, Duration.ofDays(1), 1, 1).json());
+                repository
+                        .status()
+                        .save("volumescrub.json", new ScrubPosition(0, NOW, Duration.ofDays(1), 1, 1).json());
             }
             // The cluster has no PVCs, so none fails.
             CliResult run = fixture.run("schedule", "run");

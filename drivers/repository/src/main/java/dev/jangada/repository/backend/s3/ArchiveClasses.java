@@ -10,7 +10,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * Knows in which storage classes of a bucket objects cannot be read. The name does not tell: Google's ARCHIVE can be read at once, and so can a
- * tier of MinIO or Ceph that an administrator has named GLACIER. So one byte of one object  is requested for each suspicious name in a listing.
+ * tier of MinIO or Ceph that an administrator has named GLACIER. So one byte of one object is requested for each suspicious name in a listing.
  */
 final class ArchiveClasses {
 

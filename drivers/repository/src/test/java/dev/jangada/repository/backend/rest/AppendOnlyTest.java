@@ -112,8 +112,8 @@ class AppendOnlyTest {
             Play.save(repository, Scenario.tree(folder, 2), Optional.empty());
             Play.save(repository.createNested(), folder.resolve("tree"), Optional.empty());
             for (int night = 1; night <= 5; night++) {
-                repository.saveStatus("cluster.json", "" + night);
-                assertThat(repository.loadStatus("cluster.json")).contains("" + night);
+                repository.status().save("cluster.json", "" + night);
+                assertThat(repository.status().load("cluster.json")).contains("" + night);
             }
             assertThat(line.spoiled()).isGreaterThan(30);
 

@@ -134,7 +134,7 @@ class SftpBackendTest extends BackendContract {
         try (var shared = new SharedBackends()) {
             for (String name : List.of("a", "b", "c")) {
                 try (Repository repository = Play.init(folder.resolve(name))) {
-                    repository.saveStatus("cluster.json", name);
+                    repository.status().save("cluster.json", name);
                 }
                 assertThat(shared.loadStatus(
                                 location(nas.url(folder.resolve(name)), nas.home()),
@@ -234,7 +234,7 @@ class SftpBackendTest extends BackendContract {
         try (SftpHost readOnly = SftpHost.start("-R");
                 Repository repository = Scenario.open(location(readOnly.url(place()), readOnly.home()))) {
             assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
-            assertThatThrownBy(() -> repository.saveStatus("cluster.json", "{}"))
+            assertThatThrownBy(() -> repository.status().save("cluster.json", "{}"))
                     .satisfies(problem("sftp-denied"));
             assertThatThrownBy(() -> repository.prune(PruneOptions.DEFAULT, _ -> true))
                     .satisfies(problem("sftp-no-removal"));
