@@ -195,7 +195,7 @@ final class StatusText {
         holds.forEach(hold -> table.row(Stream.of(
                         hold.subject(),
                         hold.copy().map(Hold.Copy::source).orElse("-"),
-                        terminal.size(hold.bytes()),
+                        hold.bytes() == 0 ? "-" : terminal.size(hold.bytes()),
                         terminal.text(hold.why()))
                 .map(Terminal::printable)
                 .toList()));

@@ -158,6 +158,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
     }
 
     private Html protection(LocaleFormat format, ClusterStatus status, List<Hold> holds) {
+        long heldBytes = holds.stream().mapToLong(Hold::bytes).sum();
         return sheet(
                 ProtectionTable.ID,
                 OverviewMessage.PROTECTION,
@@ -167,12 +168,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                         !holds.isEmpty(),
                         p(link(
                                 Section.BACKUPS.address().at(HoldList.ID),
-                                text(
-                                        OverviewMessage.HOLD_COUNT,
-                                        holds.size(),
-                                        format.size(holds.stream()
-                                                .mapToLong(Hold::bytes)
-                                                .sum()))))));
+                                text(OverviewMessage.HOLD_COUNT, holds.size(), format.size(heldBytes), heldBytes)))));
     }
 
     private static Html find() {
