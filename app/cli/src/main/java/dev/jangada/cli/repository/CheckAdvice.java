@@ -9,6 +9,7 @@ import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.settings.CopySettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,8 +27,7 @@ record CheckAdvice(
             warn(ofIndex.get());
             return;
         }
-        boolean hasCopies = !access.cluster(jangada).repository().copies().isEmpty();
-        DamageRemedy.of(repository, result, part, copy().isPresent(), hasCopies)
+        DamageRemedy.of(access.cluster(jangada), repository, result, part)
                 .forEach(remedy -> jangada.terminal().note(message(remedy.step()), command(remedy)));
     }
 
@@ -53,6 +53,7 @@ record CheckAdvice(
             case UPDATE_COPY -> RepositoryCommandMessage.CHECK_UPDATE_COPY;
             case BACK_UP, BACK_UP_VOLUMES -> RepositoryCommandMessage.CHECK_REPLACE;
             case FORGET -> RepositoryCommandMessage.CHECK_FORGET;
+            case FORGET_LAST -> RepositoryCommandMessage.CHECK_FORGET_LAST;
             case PRUNE_RECORDS -> RepositoryCommandMessage.CHECK_PRUNE_RECORDS;
             case AWAIT_EXPIRY -> RepositoryCommandMessage.CHECK_CHANGES;
         };
@@ -74,12 +75,21 @@ record CheckAdvice(
                                 copy().orElseThrow().name());
             case BACK_UP -> here(List.of(), "backup", "create");
             case BACK_UP_VOLUMES -> here(List.of(), "backup", "create", "--volumes");
-            case FORGET -> here(remedy.ids(), "backup", "forget");
+            case FORGET, FORGET_LAST -> forget(remedy);
             case AWAIT_EXPIRY ->
                 copy().isPresent()
                         ? jangada.globals().followUp("jangada", "backup", "create")
                         : here(List.of(), "backup", "create");
         };
+    }
+
+    private String forget(DamageRemedy remedy) {
+        var words = new ArrayList<>(List.of("backup", "forget"));
+        remedy.otherCluster().ifPresent(name -> words.addAll(List.of("--cluster", name)));
+        if (remedy.step() == DamageRemedy.Step.FORGET_LAST) {
+            words.add("--force");
+        }
+        return here(remedy.ids(), words.toArray(String[]::new));
     }
 
     /** A command for the checked repository. */

@@ -54,6 +54,7 @@ public enum RepositoryCommandMessage implements Message {
     CHECK_REPLACE,
     CHECK_FETCH,
     CHECK_FORGET,
+    CHECK_FORGET_LAST,
     CHECK_PRUNE_RECORDS,
     CHECK_CHANGES,
     CHECK_REPAIR_STATUS,

@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamageAdviceTest {
 
     private static final Pattern COMMAND = Pattern.compile(
-            "jangada ((?:repository|backup) [a-z]+(?: remove)?(?: (?:(?:-r|--repository|--to|--config|--lang) [^\\s\"]*\\w|--[a-z-]+|[0-9a-f]{8,}))*)");
+            "jangada ((?:repository|backup) [a-z]+(?: remove)?(?: (?:(?:-r|--repository|--to|--cluster|--config|--lang) [^\\s\"]*\\w|--[a-z-]+|[0-9a-f]{8,}))*)");
     private static final int MAX_COMMANDS = 6;
 
     @AutoClose
@@ -155,6 +156,41 @@ class DamageAdviceTest {
         if (removed > 0) {
             assertThat(expected.remove(lost)).isTrue();
         }
+        assertThat(trees()).as("%s", transcript).containsAll(expected);
+    }
+
+    @Test
+    void aRepairDoesNotReportSuccessWhileABackupIsKnownToBeDamaged() throws IOException {
+        begin(Place.ALONE);
+        var _ = damage(Target.OLD_DATA, false);
+        assertThat(run("repository check --read-data").code()).isEqualTo(ExitCode.CORRUPT.code());
+
+        assertThat(run("repository repair").code()).as("%s", transcript).isEqualTo(ExitCode.INCOMPLETE.code());
+    }
+
+    @Test
+    void theLastBackupOfADeletedVolumeIsNotAdvisedToBeMadeAgain() throws IOException {
+        begin(Place.ALONE);
+        var _ = new StoredVolumes(user).backUp(Instant.now(), List.of("shop/media"), List.of());
+        List<Id> expected = new ArrayList<>(trees());
+        expected.remove(damage(Target.VOLUME_DATA, false));
+
+        followUntilQuiet();
+
+        assertThat(followed).as("%s", transcript).noneMatch(command -> command.contains("create"));
+        assertThat(trees()).as("%s", transcript).containsAll(expected);
+    }
+
+    @Test
+    void theLastBackupOfARetiredClusterIsNotAdvisedToBeMadeAgain() throws IOException {
+        begin(Place.ALONE);
+        user.must("backup", "create", "--cluster", "retired");
+        List<Id> expected = new ArrayList<>(trees());
+        expected.remove(damage(Target.NEWEST_DATA, false));
+
+        followUntilQuiet();
+
+        assertThat(followed.getFirst()).as("%s", transcript).startsWith("backup forget --cluster retired ");
         assertThat(trees()).as("%s", transcript).containsAll(expected);
     }
 

@@ -2,6 +2,8 @@ package dev.jangada.operations.maintenance;
 
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.ChangeLogHealing;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
@@ -40,7 +42,7 @@ public final class RepairRepository {
      *
      * @param indexes the repair of each of the {@link #parts}, by its location
      * @param healed the copies that have supplied something
-     * @param isHealed whether a check has found that everything can be restored; empty without copies, because then none is made, unless a snapshot file remains damaged
+     * @param isHealed whether a check has found that everything can be restored; without copies none is made, so it is empty unless damage is known
      * @param putBack how many snapshots were written again from the record
      * @param vanished what is still missing of the recorded snapshots
      */
@@ -130,6 +132,16 @@ public final class RepairRepository {
         }
     }
 
+    /** Whether a check has found that something cannot be restored. */
+    private static boolean hasLostData(Repository repository) {
+        return OpenDamage.read(repository)
+                .only(
+                        Set.of(LossKind.BACKUP, LossKind.VOLUME_BACKUP, LossKind.MISSING_VOLUMES, LossKind.CHANGES)
+                                ::contains)
+                .problem()
+                .isPresent();
+    }
+
     private static Result repair(
             Cluster cluster, Repository repository, boolean readsEveryPack, Predicate<Repository> rebuildsIndex) {
         var recorded = new RecordedSnapshots(repository);
@@ -151,11 +163,13 @@ public final class RepairRepository {
         List<CopySettings> copies = cluster.repository().copies();
         if (copies.isEmpty()) {
             fromRecord.healWithoutCopies(cluster.hints());
-            Optional<Boolean> isHealed = fromRecord.hasDamagedFiles() ? Optional.of(false) : Optional.empty();
-            var result = new Result(indexes, List.of(), isHealed, fromRecord.files(), recorded.vanished());
-            check.reassess(result.isWhole() ? Set.of() : Set.of(DamageLog.Scope.values()))
+            var result = new Result(indexes, List.of(), Optional.empty(), fromRecord.files(), recorded.vanished());
+            boolean hasDamagedFiles = fromRecord.hasDamagedFiles();
+            check.reassess(result.isWhole() && !hasDamagedFiles ? Set.of() : Set.of(DamageLog.Scope.values()))
                     .forEach(cluster.notices()::warn);
-            return result;
+            return hasDamagedFiles || hasLostData(repository)
+                    ? new Result(indexes, List.of(), Optional.of(false), result.putBack(), result.vanished())
+                    : result;
         }
         // This must not wait for a copy that is out of reach.
         fromRecord.replaceDamaged();
