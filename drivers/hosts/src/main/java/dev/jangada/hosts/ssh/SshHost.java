@@ -59,20 +59,22 @@ final class SshHost implements ConnectedHost {
 
     @Override
     public CommandResult run(Command command, OutputStream output) {
-        // OpenSSH does not end a command with its connection, and takes no signals for root's. So the host has its own
-        // limit, a
-        // second later than this side's.
+        return RemoteProcess.run(session, command, limited(command), SudoDialog.none(), output);
+    }
+
+    /** OpenSSH does not end a command with its connection, and takes no signals for root's. So the host has its own limit, a second later. */
+    private static List<String> limited(Command command) {
         var words = new ArrayList<>(List.of(
                 "timeout",
                 "--kill-after=5",
                 Long.toString(command.limit().plusMillis(1_999).toSeconds())));
         words.addAll(command.words());
-        return RemoteProcess.run(session, command, words, SudoDialog.none(), output);
+        return words;
     }
 
     /** Runs a command with {@code sudo}, which may ask for a password. */
     CommandResult run(Command command, SudoDialog dialog, OutputStream output) {
-        return RemoteProcess.run(session, command, dialog.words(command.words()), dialog, output);
+        return RemoteProcess.run(session, command, dialog.words(limited(command)), dialog, output);
     }
 
     @Override

@@ -104,6 +104,20 @@ class SudoTest {
         return new Become(true, "sudo", "root", HostValue.of(password));
     }
 
+    @Test
+    void aCommandThatIsTooSlowIsEndedOnTheHost() {
+        try (ConnectedHost root = connect("free", with(PASSWORD)).asRoot()) {
+            Command slow = Command.of("sh", "-c", "touch /run/began; exec sleep 600.5");
+            assertThatThrownBy(() -> root.run(slow.within(Duration.ofSeconds(3))))
+                    .isInstanceOf(Problem.class);
+        }
+        Wait.until(
+                Duration.ofSeconds(60),
+                () -> machine.has("/run/began")
+                        && machine.run("pgrep", "-f", "^sleep 600.5").exit() == 1,
+                () -> new IllegalStateException("it still runs"));
+    }
+
     /** Everything works through a {@code sudo} that asks for a password. */
     @Nested
     class WithPassword extends ConnectedHostContract {
