@@ -200,7 +200,7 @@ final class RestoreText implements RestoreOutput {
         if (consequences.leavesStopped()) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withoutRepository));
         }
-        if (wrote(report)) {
+        if (wrote(report) && !consequences.rulesOutUndo()) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_UNDO, undoArguments(report)));
         }
         if (state == RestoreState.DONE && isComparable(header)) {

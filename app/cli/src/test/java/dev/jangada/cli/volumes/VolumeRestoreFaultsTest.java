@@ -156,6 +156,16 @@ final class VolumeRestoreFaultsTest {
     }
 
     @Test
+    void anUndoIsOfferedOnlyIfTheDataWasSaved() {
+        backUp("local-path");
+
+        assertThat(trial.succeeds("volumes", "restore", "shop/a-files-0", "--from=backup:latest", "--yes"))
+                .contains("jangada restore undo");
+        assertThat(trial.succeeds("volumes", "restore", "shop/a-files-0", "--from=backup:latest", "--yes", "--no-undo"))
+                .doesNotContain("jangada restore undo");
+    }
+
+    @Test
     void aPartlyFilledDirectoryIsNotTakenForTheDataByALaterRestore() {
         String directories = VolumeLab.LOCAL_PATH + "/manual_?-files-0";
         String emptyThem = "find " + directories + " -mindepth 1 -delete";

@@ -304,7 +304,8 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                                     .with("namespace", only == null ? "" : only),
                             RestorePageMessage.COMPARE)));
         }
-        if (report.count(Outcome.CREATED) + report.count(Outcome.CHANGED) + report.count(Outcome.DELETED) > 0) {
+        if (report.count(Outcome.CREATED) + report.count(Outcome.CHANGED) + report.count(Outcome.DELETED) > 0
+                && !consequences.rulesOutUndo()) {
             items.add(item(
                     RestorePageMessage.UNDO_HINT,
                     actionButton(context, stage, RestoreAddress.UNDO, "button", RestorePageMessage.PLAN_UNDO)));

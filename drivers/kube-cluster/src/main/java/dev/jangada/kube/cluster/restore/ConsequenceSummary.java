@@ -174,4 +174,12 @@ public final class ConsequenceSummary {
                 .map(group -> group.first().getFirst().object().name())
                 .findFirst();
     }
+
+    /** Whether volume data is overwritten without being saved first. */
+    public boolean rulesOutUndo() {
+        return counts.keySet().stream()
+                .map(GroupKey::type)
+                .anyMatch(type -> type == ConsequenceType.DATA_OVERWRITTEN_UNSAVED
+                        || type == ConsequenceType.PATHS_OVERWRITTEN_UNSAVED);
+    }
 }
