@@ -110,7 +110,10 @@ record PauseBench(ConnectedHost host, Repository repository) {
                                 "start=$(date +%%s%%N); cat %s/changing/* >/var/lib/copy; echo $(($(date +%%s%%N) - start)); rm /var/lib/copy"
                                         .formatted(VOLUME)))
                         / 1e9);
-                try (var pause = new Pause(host, new Pause.Groups("none", List.of(MEMBER)), Duration.ofSeconds(30))) {
+                try (var pause = new Pause(
+                        host,
+                        new Pause.Groups("none", List.of(MEMBER)),
+                        Pause.Budget.configured(Duration.ofSeconds(30)))) {
                     List<Staged> staged = pause.run(
                             List.of(new Pause.Directory(
                                     RemoteDirectory.open(directory, SETTLED), first.settledBefore(), 0)),

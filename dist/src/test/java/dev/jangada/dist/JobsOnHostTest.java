@@ -399,7 +399,7 @@ final class JobsOnHostTest {
     spec:
       nodeSelector: {kubernetes.io/hostname: node2}
       tolerations: [{operator: Exists}]
-      terminationGracePeriodSeconds: 1
+      terminationGracePeriodSeconds: 40
       containers: [{name: shell, image: '%s', volumeMounts: [{name: data, mountPath: /data}]}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
     """.formatted(VolumeLab.SHELL_IMAGE));

@@ -10,9 +10,15 @@ import java.time.Duration;
  * @param scratch an existing directory for file listings, which take about 400 bytes for each file and have no names there
  * @param settleTime how long the content of a file can change after its change time, as with mapped memory; a file that was younger than
  *     this is read again by the next capture
+ * @param heartbeatTimeout after how long without a sign of life from this process a host ends the commands, in whole seconds
  */
 public record Transfer(
-        BandwidthLimit bandwidth, Duration stallTimeout, Path scratch, Progress progress, Duration settleTime) {
+        BandwidthLimit bandwidth,
+        Duration stallTimeout,
+        Path scratch,
+        Progress progress,
+        Duration settleTime,
+        Duration heartbeatTimeout) {
 
     /** No bandwidth limit, no progress reports, and the system's temporary directory. */
     public static final Transfer DEFAULT = new Transfer(
@@ -20,7 +26,8 @@ public record Transfer(
             Duration.ofMinutes(5),
             Path.of(System.getProperty("java.io.tmpdir")),
             (_, _) -> {},
-            Duration.ofMinutes(10));
+            Duration.ofMinutes(10),
+            Duration.ofSeconds(90));
 
     /** Receives progress, often and from any thread, but not concurrently. */
     @FunctionalInterface
@@ -35,22 +42,26 @@ public record Transfer(
     }
 
     public Transfer withBandwidth(BandwidthLimit other) {
-        return new Transfer(other, stallTimeout, scratch, progress, settleTime);
+        return new Transfer(other, stallTimeout, scratch, progress, settleTime, heartbeatTimeout);
     }
 
     public Transfer withStallTimeout(Duration other) {
-        return new Transfer(bandwidth, other, scratch, progress, settleTime);
+        return new Transfer(bandwidth, other, scratch, progress, settleTime, heartbeatTimeout);
     }
 
     public Transfer withScratch(Path other) {
-        return new Transfer(bandwidth, stallTimeout, other, progress, settleTime);
+        return new Transfer(bandwidth, stallTimeout, other, progress, settleTime, heartbeatTimeout);
     }
 
     public Transfer withProgress(Progress other) {
-        return new Transfer(bandwidth, stallTimeout, scratch, other, settleTime);
+        return new Transfer(bandwidth, stallTimeout, scratch, other, settleTime, heartbeatTimeout);
     }
 
     public Transfer withSettleTime(Duration other) {
-        return new Transfer(bandwidth, stallTimeout, scratch, progress, other);
+        return new Transfer(bandwidth, stallTimeout, scratch, progress, other, heartbeatTimeout);
+    }
+
+    public Transfer withHeartbeatTimeout(Duration other) {
+        return new Transfer(bandwidth, stallTimeout, scratch, progress, settleTime, other);
     }
 }

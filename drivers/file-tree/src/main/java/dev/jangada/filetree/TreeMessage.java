@@ -15,6 +15,7 @@ public enum TreeMessage implements Message {
     CANNOT_MOUNT,
     /** Also: seconds. */
     STALLED,
+    ENDED_BY_HOST,
     NOT_PERMITTED,
     /** Also: the error. */
     READ_FAILED,
@@ -56,6 +57,7 @@ public enum TreeMessage implements Message {
     NOT_STAGED,
     STAGED_GONE,
     PAUSE_TOO_LONG,
+    PAUSE_WORK_TOO_LONG,
     PAUSE_NO_SPACE,
     PAUSE_NO_GROUPS,
     PAUSE_NO_GUARD,
@@ -63,5 +65,9 @@ public enum TreeMessage implements Message {
     PAUSE_TOOL_MISSING,
     PAUSE_OTHER_WRITER,
     PAUSE_ENDED_EARLY,
+    PAUSE_NOT_FROZEN,
+    PAUSE_THAWED,
+    PAUSE_NO_ANSWER,
+    PAUSE_LIMIT_OF_SETTING,
     PAUSE_FAILED
 }

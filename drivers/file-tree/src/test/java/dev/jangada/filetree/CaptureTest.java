@@ -310,7 +310,7 @@ final class CaptureTest {
     void namesAMissingTool() {
         String source = lab.newDirectory("");
 
-        assertThatThrownBy(() -> lab.backup(eventful().withOnly(lab, "env").at(source), Optional.empty()))
+        assertThatThrownBy(() -> lab.backup(eventful().withOnly(lab, "env sh").at(source), Optional.empty()))
                 .satisfies(hasProblem(TreeMessage.TOOL_MISSING, "node1", source, "unshare"));
         assertThatThrownBy(() ->
                         lab.backup(eventful().withOnly(lab, "env unshare sh").at(source), Optional.empty()))

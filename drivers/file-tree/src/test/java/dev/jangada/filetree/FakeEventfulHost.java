@@ -24,6 +24,7 @@ final class FakeEventfulHost implements ConnectedHost {
     private int timesLeft;
     private Runnable event = () -> {};
     private long maxBytes = Long.MAX_VALUE;
+    private boolean isSilent;
 
     FakeEventfulHost(ConnectedHost host) {
         this.host = host;
@@ -42,6 +43,12 @@ final class FakeEventfulHost implements ConnectedHost {
     FakeEventfulHost cutting(String action, long bytes) {
         watched = action;
         maxBytes = bytes;
+        return this;
+    }
+
+    /** Sends no heartbeats, like a workstation that sleeps. */
+    FakeEventfulHost silent() {
+        isSilent = true;
         return this;
     }
 
@@ -80,6 +87,9 @@ final class FakeEventfulHost implements ConnectedHost {
 
     @Override
     public CommandResult run(Command command, OutputStream output) {
+        if (command.words().contains("heartbeat.sh")) {
+            return isSilent ? new CommandResult(0, new byte[0], "") : host.run(command, output);
+        }
         String action = command.words().get(command.words().indexOf("tree.sh") + 1);
         actions.add(action);
         var changed = new Command(

@@ -149,7 +149,10 @@ final class PauseTest {
     }
 
     private static Pause pause(ConnectedHost host, Duration budget) {
-        return new Pause(host, new Pause.Groups("[a-z-]*pod1[-_]2([.]slice)?", List.of(MEMBER)), budget);
+        return new Pause(
+                host,
+                new Pause.Groups("[a-z-]*pod1[-_]2([.]slice)?", List.of(MEMBER)),
+                Pause.Budget.configured(budget));
     }
 
     private Pause.Directory staging(String path, Backup live) {
@@ -356,7 +359,7 @@ final class PauseTest {
                                                     .findFirst()
                                                     .orElseThrow()))),
                             Duration.ZERO))
-                    .satisfies(hasProblem(TreeMessage.PAUSE_ENDED_EARLY));
+                    .satisfies(hasProblem(TreeMessage.PAUSE_THAWED));
         }
         awaitWriting(path);
     }
@@ -440,7 +443,10 @@ final class PauseTest {
             }
         });
 
-        try (var pause = new Pause(lab.host, new Pause.Groups("pod1-2", List.of(MEMBER, "fedcba9876543210")), BUDGET)) {
+        try (var pause = new Pause(
+                lab.host,
+                new Pause.Groups("pod1-2", List.of(MEMBER, "fedcba9876543210")),
+                Pause.Budget.configured(BUDGET))) {
             assertThatThrownBy(() -> pause.run(List.of(), Optional.empty(), Duration.ZERO))
                     .satisfies(hasProblem(TreeMessage.PAUSE_NO_GROUPS));
         }

@@ -14,7 +14,7 @@ spec:
       labels: {app: "${name}"}
     spec:
       nodeSelector: {kubernetes.io/hostname: node1}
-      terminationGracePeriodSeconds: 1
+      terminationGracePeriodSeconds: 10
       containers:
         - name: server
           image: "${image}"

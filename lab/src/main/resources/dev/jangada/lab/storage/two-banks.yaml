@@ -7,7 +7,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: two}
 spec:
-  terminationGracePeriodSeconds: 1
+  terminationGracePeriodSeconds: 10
   containers:
     - name: a
       image: &image lab.test/databases:1

@@ -9,6 +9,7 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -48,6 +49,18 @@ public final class Pause implements AutoCloseable {
     public record Groups(String parent, List<String> members) {}
 
     /**
+     * How long the processes may be frozen.
+     *
+     * @param advice a sentence that says what sets this limit, and how to raise it
+     */
+    public record Budget(Duration time, LocalizedMessage advice) {
+        /** The limit of the settings. */
+        public static Budget configured(Duration time) {
+            return new Budget(time, LocalizedMessage.of(TreeMessage.PAUSE_LIMIT_OF_SETTING));
+        }
+    }
+
+    /**
      * A directory that was captured while its writers ran.
      *
      * @param since the time on the host from which changes may be missing in that capture
@@ -58,16 +71,18 @@ public final class Pause implements AutoCloseable {
     private final ConnectedHost host;
     private final Groups groups;
     private final Duration budget;
+    private final LocalizedMessage advice;
     private final Pipe toHost = new Pipe();
     private final Pipe fromHost = new Pipe();
     private @Nullable Background<CommandResult> running;
     private volatile Duration length = Duration.ZERO;
 
     /** Does nothing yet. */
-    public Pause(ConnectedHost host, Groups groups, Duration budget) {
+    public Pause(ConnectedHost host, Groups groups, Budget budget) {
         this.host = host.asRoot();
         this.groups = groups;
-        this.budget = budget;
+        this.budget = budget.time();
+        this.advice = budget.advice();
     }
 
     /** How long the processes were frozen, even if the pause failed. Zero if they were not, or if the host did not report it. */
@@ -87,7 +102,10 @@ public final class Pause implements AutoCloseable {
         // A third is left for a disk that is slower than in the rehearsal.
         Duration rehearsalLimit = budget.multipliedBy(2).dividedBy(3);
         long bytes = directories.stream().mapToLong(Directory::youngBytes).sum();
-        if (expected.compareTo(rehearsalLimit) > 0 || bytes > rehearsalLimit.toMillis() * MAX_BYTES_PER_MILLISECOND) {
+        if (expected.compareTo(rehearsalLimit) > 0) {
+            throw overBudget(TreeMessage.PAUSE_WORK_TOO_LONG, expected.toMillis() / 1000.0);
+        }
+        if (bytes > rehearsalLimit.toMillis() * MAX_BYTES_PER_MILLISECOND) {
             throw refusal("slow", "", bytes);
         }
         var words = new ArrayList<>(List.of(
@@ -99,7 +117,7 @@ public final class Pause implements AutoCloseable {
                 "pause.sh",
                 seconds(budget),
                 seconds(rehearsalLimit),
-                meanwhile.isPresent() ? "yes" : "no",
+                meanwhile.isPresent() ? seconds(expected) : "none",
                 groups.parent(),
                 String.join(" ", groups.members()),
                 RemoteScript.SCRIPT_TEXT));
@@ -131,13 +149,17 @@ public final class Pause implements AutoCloseable {
         var last = new Staged(0, "", new Staged.Range(0, 0), new Staged.Range(0, 0));
         var staged = new ArrayList<Staged>();
         Optional<Problem> failure = Optional.empty();
+        boolean wasFrozen = false;
         for (String line = events.readLine(); line != null; line = events.readLine()) {
             String[] event = (line + " ").split(" ", 3);
             switch (event[0]) {
                 case "refused" -> throw refusal(event[1], event[2].strip(), bytes);
                 case "holder" ->
                     last = new Staged(Long.parseLong(event[1]), event[2].strip(), last.listing(), last.archive());
-                case "frozen" -> failure = meanwhile.flatMap(this::runWhileFrozen);
+                case "frozen" -> {
+                    wasFrozen = true;
+                    failure = meanwhile.flatMap(this::runWhileFrozen);
+                }
                 case "staged" -> {
                     last = new Staged(
                             last.process(),
@@ -155,8 +177,12 @@ public final class Pause implements AutoCloseable {
                             });
                 case "thawed" -> {
                     length = Duration.ofMillis(Long.parseLong(event[2].strip()));
+                    if (!wasFrozen && length.isPositive()) {
+                        throw overBudget(TreeMessage.PAUSE_NOT_FROZEN);
+                    }
                     if (failure.isPresent() || !event[1].equals("whole")) {
-                        throw failure.orElseGet(this::endedEarly);
+                        throw failure.orElseGet(
+                                () -> length.compareTo(budget) < 0 ? problem(TreeMessage.PAUSE_THAWED) : endedEarly());
                     }
                     return staged;
                 }
@@ -188,7 +214,7 @@ public final class Pause implements AutoCloseable {
                 try {
                     return fromHost.take(budget.multipliedBy(2).plus(Command.USUAL_LIMIT));
                 } catch (TimeoutException e) {
-                    throw endedEarly();
+                    throw problem(TreeMessage.PAUSE_NO_ANSWER);
                 }
             }
         };
@@ -215,7 +241,7 @@ public final class Pause implements AutoCloseable {
     private Problem refusal(String reason, String detail, long bytes) {
         var size = new ByteSize.Argument(bytes);
         return switch (reason) {
-            case "slow" -> problem(TreeMessage.PAUSE_TOO_LONG, budget.toMillis() / 1000.0, size);
+            case "slow" -> overBudget(TreeMessage.PAUSE_TOO_LONG, size);
             case "space" -> problem(TreeMessage.PAUSE_NO_SPACE, size);
             case "groups" -> problem(TreeMessage.PAUSE_NO_GROUPS);
             case "guard" -> problem(TreeMessage.PAUSE_NO_GUARD);
@@ -226,7 +252,14 @@ public final class Pause implements AutoCloseable {
     }
 
     private Problem endedEarly() {
-        return problem(TreeMessage.PAUSE_ENDED_EARLY, budget.toMillis() / 1000.0);
+        return overBudget(TreeMessage.PAUSE_ENDED_EARLY);
+    }
+
+    private Problem overBudget(TreeMessage message, Object... more) {
+        return problem(
+                message,
+                Stream.concat(Stream.of(budget.toMillis() / 1000.0, advice), Stream.of(more))
+                        .toArray());
     }
 
     private Problem problem(TreeMessage message, Object... more) {

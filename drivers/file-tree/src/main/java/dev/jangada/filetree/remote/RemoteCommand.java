@@ -30,6 +30,7 @@ public final class RemoteCommand implements AutoCloseable {
     private final Duration stallTimeout;
     private final Pipe toHost = new Pipe();
     private final Pipe fromHost = new Pipe();
+    private final Heartbeat heartbeat;
     private final Background<CommandResult> running;
     private final InputStream output = new BlockInput() {
         @Override
@@ -46,7 +47,8 @@ public final class RemoteCommand implements AutoCloseable {
     RemoteCommand(RemoteScript script, List<String> words, Optional<Command.Input> input, Duration stallTimeout) {
         this.script = script;
         this.stallTimeout = stallTimeout;
-        var command = new Command(words, input.orElse(this::pipedInput), Pipe.NO_LIMIT);
+        this.heartbeat = new Heartbeat(script.host(), script.heartbeatTimeout());
+        var command = new Command(heartbeat.watching(words), input.orElse(this::pipedInput), Pipe.NO_LIMIT);
         this.running = Background.start(() -> {
             try {
                 return script.host().run(command, fromHost.sink());
@@ -153,6 +155,7 @@ public final class RemoteCommand implements AutoCloseable {
 
     @Override
     public void close() {
+        heartbeat.close();
         running.close();
     }
 }

@@ -28,6 +28,9 @@ public final class RemoteScript {
     /** The error of the script's {@code cd}. */
     private static final Pattern CANNOT_ENTER = Pattern.compile("^/(tmp|volume): .*cd: ", Pattern.MULTILINE);
 
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+
     /** Flushing all dirty pages of a large node shows no progress. */
     private static final int FLUSH_TIMEOUT_FACTOR = 12;
 
@@ -71,6 +74,10 @@ public final class RemoteScript {
 
     ConnectedHost host() {
         return host;
+    }
+
+    Duration heartbeatTimeout() {
+        return transfer.heartbeatTimeout();
     }
 
     /** Returns how many bytes have been sent and received as file data and listings. */
@@ -127,6 +134,11 @@ public final class RemoteScript {
             case 95 -> throw problem(ExitCode.FAILED, TreeMessage.STAGED_GONE);
             case 96 -> throw problem(ExitCode.FAILED, TreeMessage.NOT_A_DEVICE);
             case 97 -> throw problem(ExitCode.REFUSED, TreeMessage.DEVICE_MOUNTED, error);
+            case KILLED ->
+                throw problem(
+                        ExitCode.FAILED,
+                        TreeMessage.ENDED_BY_HOST,
+                        heartbeatTimeout().toSeconds());
             default -> {
                 if (result.exit() == 127 && error.startsWith("env: ") && error.contains("unshare")) {
                     throw problem(ExitCode.FAILED, TreeMessage.TOOL_MISSING, "unshare");

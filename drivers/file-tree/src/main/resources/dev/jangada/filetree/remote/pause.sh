@@ -1,9 +1,10 @@
 # shellcheck shell=sh disable=SC2016 # Quoted programs are expanded by the shell that runs them.
 # Freezes control groups, stages what has changed in some directories, and thaws. See docs/design/pause.md.
-# Arguments: BUDGET REHEARSAL_LIMIT WAITS PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
+# Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
+# OTHER_WORK is how long Jangada works during the pause, or "none".
 # Each line of the output is an event for Pause.java.
 set -u
-budget=$1 rehearsal_limit=$2 waits=$3 parent=$4 members=$5 tree=$6
+budget=$1 rehearsal_limit=$2 other_work=$3 parent=$4 members=$5 tree=$6
 shift 6
 PATH=$PATH:/usr/sbin:/sbin
 exec 3>&1
@@ -105,6 +106,7 @@ exec 7<"$first"
 flock -n 7 || refuse busy
 for group in $groups; do [ "$(cat "$group/$switch")" = $off ] || refuse busy; done
 
+took=0
 if [ $# -gt 0 ]; then
   # By default, the kubelet evicts Pods when less than 15 % is free. Half of the space above that is used, in blocks of 512 bytes.
   blocks=$(stat -f -c '%a %b %S' /var/lib | awk '{ printf "%.0f", ($1 - 0.15 * $2) * $3 / 1024 }')
@@ -125,19 +127,33 @@ if [ $# -gt 0 ]; then
   echo "holder $$ ${folder##*-}"
 fi
 
-# shellcheck disable=SC2086 # The names of these groups have no spaces.
-outcome=$({
-  tries=0
+# A process freezes only when its system call has returned, which can take long on a busy disk. It gets the time that the work leaves.
+patience=$(awk -v budget="$budget" -v staging=$took -v other="$other_work" \
+  'BEGIN { other *= 1000; printf "%.0f", 1000 * budget - (staging > other ? staging : other) }')
+
+await_freeze() {
+  deadline=
   until are_frozen; do
-    [ $((tries += 1)) -le 150 ] || exit
+    # This fails once the guard has ended.
+    echo || return
+    if [ -n "$deadline" ]; then
+      [ "$(date +%s%3N)" -lt "$deadline" ] || return
+    elif read -r state <"$first/$switch" && [ "$state" != $off ]; then
+      deadline=$(($(date +%s%3N) + patience))
+    fi
     sleep 0.005
   done
+}
+
+# shellcheck disable=SC2086 # The names of these groups have no spaces.
+outcome=$({
+  await_freeze || exit
   echo frozen >&3
   errors=$(stage "$budget" "$@" 2>&1 >&3)
   code=$?
   if [ $code != 0 ]; then
     echo "failed $code $(echo "$errors" | grep . | head -n 1)" >&3
-  elif [ "$waits" = no ] || timeout "$budget" sh -c 'read -r line && [ "$line" = continue ]' >/dev/null; then
+  elif [ "$other_work" = none ] || timeout "$budget" sh -c 'read -r line && [ "$line" = continue ]' >/dev/null; then
     echo 'done'
   fi
 } | setsid sh -c "$guard" guard "$budget" $switch $on $off $groups 2>/dev/null 3>&- 4>&- 5>&- 6>&-)

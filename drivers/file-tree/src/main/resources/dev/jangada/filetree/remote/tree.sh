@@ -23,6 +23,8 @@ require() {
 # Mounts the directory on /tmp, which every user can reach and no tool trusts. Argument: further mount options.
 attach() {
   [ -d "$path" ] || fail 92
+  # A bind does not make a mount busy, so the kubelet would release a disk that is still mounted here. A server may refuse root.
+  { command exec 8<"$path"; } 2>/dev/null
   mount -n --bind -- "$path" /tmp || exit 94
   mount -n -o "remount,bind,nodev,noexec,nosymfollow${1-}" /tmp 2>/dev/null || mount -n -o "remount,bind,nodev,noexec${1-}" /tmp || exit 94
   [ -z "$identity" ] || [ "$(stat -L -c %d:%i /tmp)" = "$identity" ] || fail 93
@@ -112,7 +114,7 @@ in_large_blocks() {
 
 case $action in
   inspect)
-    require awk chmod chown chroot date dd find grep head mktemp mount realpath sha256sum split stat sync tar xargs
+    require awk chmod chown chroot date dd find grep head mktemp mount realpath sed sha256sum sleep split stat sync tar timeout xargs
     tar --sort=name --version 2>/dev/null | grep -q 'GNU tar' || fail 91 tar
     find . --version 2>/dev/null | grep -q GNU || fail 91 find
     [ -d "$path" ] || fail 92

@@ -50,7 +50,7 @@ final class PodPause {
         try {
             return attempt(all, snapshotTime);
         } catch (Problem problem) {
-            if (!problem.is(TreeMessage.PAUSE_TOO_LONG, TreeMessage.PAUSE_NO_SPACE)) {
+            if (!problem.is(TreeMessage.PAUSE_TOO_LONG, TreeMessage.PAUSE_WORK_TOO_LONG, TreeMessage.PAUSE_NO_SPACE)) {
                 throw problem;
             }
             Instant limit = run.clock().instant().minus(MAX_PASS_AGE);
@@ -75,7 +75,8 @@ final class PodPause {
             List<VolumeCopy> some, List<VolumeCopy> all, Duration snapshotTime, Problem refusal) {
         if (some.isEmpty()
                 || some.size() == all.size()
-                || !refusal.is(TreeMessage.PAUSE_TOO_LONG, TreeMessage.PAUSE_NO_SPACE)) {
+                || !refusal.is(
+                        TreeMessage.PAUSE_TOO_LONG, TreeMessage.PAUSE_WORK_TOO_LONG, TreeMessage.PAUSE_NO_SPACE)) {
             throw refusal;
         }
         return attempt(some, snapshotTime);

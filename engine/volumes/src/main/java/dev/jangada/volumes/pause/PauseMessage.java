@@ -13,5 +13,7 @@ public enum PauseMessage implements Message {
     PAUSE_POD_STARTING,
     PAUSE_HAS_HOOKS,
     PAUSE_STRICT_PROBE,
+    LIMIT_OF_PROBE,
+    LIMIT_OF_GRACE_PERIOD,
     PAUSE_LEFT_OUT
 }

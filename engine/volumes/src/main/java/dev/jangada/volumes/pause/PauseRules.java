@@ -12,7 +12,9 @@ import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
 public record PauseRules(Optional<Duration> maxPause) {
 
     private static final String OPT_OUT_ANNOTATION = "jangada.dev/pause";
+
+    private static final int DEFAULT_GRACE_SECONDS = 30;
 
     /** A shorter pause ends before its commands have started. */
     private static final Duration MIN_BUDGET = Duration.ofMillis(250);
@@ -43,7 +47,7 @@ public record PauseRules(Optional<Duration> maxPause) {
      *
      * @param budget for how long
      */
-    public record Target(JsonNode pod, Pause.Groups groups, Duration budget) {}
+    public record Target(JsonNode pod, Pause.Groups groups, Pause.Budget budget) {}
 
     /** The Pods among the users of a PVC that can write to it. */
     public static <T extends JsonNode> List<T> writers(JsonNode claim, List<T> users) {
@@ -101,18 +105,33 @@ public record PauseRules(Optional<Duration> maxPause) {
                 || running.stream().anyMatch(status -> !status.path("started").asBoolean(true))) {
             throw refusal(PauseMessage.PAUSE_POD_STARTING, name);
         }
-        Duration budget = Pods.containers(pod)
-                .flatMap(container -> Stream.of(container.path("livenessProbe"), container.path("readinessProbe")))
-                .filter(JsonNode::isObject)
-                .map(PauseRules::toleratedBy)
-                .reduce(limit, (one, other) -> Collections.min(List.of(one, other)));
-        if (budget.compareTo(MIN_BUDGET) < 0) {
+        Pause.Budget budget = budget(pod, limit);
+        if (budget.time().compareTo(MIN_BUDGET) < 0) {
             throw refusal(PauseMessage.PAUSE_STRICT_PROBE, name);
         }
         // The cgroupfs driver names the group podUID, and systemd kubepods-QOS-podUID.slice with underscores in the
         // UID.
         String uid = VolumeApi.uid(pod).replaceAll("[^0-9a-f]", "[-_]");
         return new Target(pod, new Pause.Groups("[a-z-]*pod" + uid + "([.]slice)?", ids), budget);
+    }
+
+    /** The shortest of the setting, and of the times that the probes and the grace period allow. */
+    private static Pause.Budget budget(JsonNode pod, Duration setting) {
+        String name = VolumeApi.name(pod);
+        var limits = new ArrayList<>(List.of(Pause.Budget.configured(setting)));
+        Pods.containers(pod)
+                .flatMap(container -> Stream.of(container.path("livenessProbe"), container.path("readinessProbe")))
+                .filter(JsonNode::isObject)
+                .forEach(probe -> limits.add(
+                        new Pause.Budget(toleratedBy(probe), LocalizedMessage.of(PauseMessage.LIMIT_OF_PROBE, name))));
+        // SIGTERM waits for the thaw, but SIGKILL does not. Without a grace period, there is no shutdown to protect.
+        Duration grace =
+                Duration.ofSeconds(pod.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS));
+        if (grace.isPositive()) {
+            limits.add(new Pause.Budget(
+                    grace.dividedBy(2), LocalizedMessage.of(PauseMessage.LIMIT_OF_GRACE_PERIOD, name)));
+        }
+        return Collections.min(limits, Comparator.comparing(Pause.Budget::time));
     }
 
     /** Half of the time in which a probe would reach its threshold. A command may fail at once in a frozen container, without a timeout. */

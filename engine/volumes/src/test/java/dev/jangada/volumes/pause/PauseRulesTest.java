@@ -3,6 +3,7 @@ package dev.jangada.volumes.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.remote.Pause;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
@@ -70,8 +71,25 @@ class PauseRulesTest {
         """)
     void probesShortenTheBudget(String probe, long millis) {
         assertThat(RULES.target(claim, List.of(pod("/spec/containers/0", probe)), false)
-                        .budget())
+                        .budget()
+                        .time())
                 .hasMillis(millis);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        /spec              | 'terminationGracePeriodSeconds': 30                   | 5000 | PAUSE_LIMIT_OF_SETTING
+        /spec              | 'terminationGracePeriodSeconds': 10                   | 5000 | PAUSE_LIMIT_OF_SETTING
+        /spec              | 'terminationGracePeriodSeconds': 3                    | 1500 | LIMIT_OF_GRACE_PERIOD
+        /spec              | 'terminationGracePeriodSeconds': 0                    | 5000 | PAUSE_LIMIT_OF_SETTING
+        /spec/containers/0 | 'livenessProbe': {'httpGet': {}, 'periodSeconds': 2}  | 2500 | LIMIT_OF_PROBE
+        """)
+    void theAdviceNamesTheLimitThatCounts(String pointer, String fields, long millis, String advice) {
+        Pause.Budget budget =
+                RULES.target(claim, List.of(pod(pointer, fields)), false).budget();
+
+        assertThat(budget.time()).hasMillis(millis);
+        assertThat(budget.advice().message()).hasToString(advice);
     }
 
     @ParameterizedTest

@@ -311,11 +311,11 @@ final class DisturbedBackupTest {
             kind: Pod
             metadata: {name: db}
             spec:
-              terminationGracePeriodSeconds: 1
+              terminationGracePeriodSeconds: 120
               containers:
                 - name: app
                   image: %s
-                  command: [sh, -c, 'touch /a/PG_VERSION; mkdir /b/archive_status; %s']
+                  command: [sh, -c, 'touch /a/PG_VERSION; mkdir /b/archive_status; trap exit TERM; (%s) & wait']
                   volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: c, mountPath: /c}]
               volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, persistentVolumeClaim: {claimName: b}}, {name: c, persistentVolumeClaim: {claimName: c}}]
             """.formatted(VolumeLab.SHELL_IMAGE, script));
