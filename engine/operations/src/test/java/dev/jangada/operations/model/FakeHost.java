@@ -39,12 +39,12 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
         List<String> words = command.words();
         var errors = new StringBuilder();
         if (!words.equals(List.of("true"))) {
-            int script = words.indexOf("-c") + 2;
+            int script = words.contains("tree.sh") ? words.indexOf("tree.sh") : words.indexOf("-c") + 2;
             List<String> arguments = words.subList(script + 1, words.size());
             try {
                 String printed = switch (words.get(script)) {
                     case "facts.sh" -> "\n" + arguments.getFirst() + " end\n";
-                    case "journal.sh", "lock.sh", "rancher.sh" -> "";
+                    case "heartbeat.sh", "journal.sh", "lock.sh", "rancher.sh" -> "";
                     case "list-many.sh" -> listKeys();
                     case "read-many.sh" -> readKeys(arguments, errors);
                     case "node.sh" ->
