@@ -24,6 +24,7 @@ import dev.jangada.volumes.jobs.NodeJobs;
 import dev.jangada.volumes.mount.VolumeApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Volume data in Jobs: the packaged program and its image, on kubeadm hosts whose sshd is stopped, with a real S3 server. */
@@ -332,6 +334,23 @@ final class JobsOnHostTest {
         user.restore();
         lab.awaitReady("evicted", "files");
         assertThat(lab.exec("evicted", "files", CHECKSUMS)).isEqualTo(files);
+    }
+
+    /** The read takes 150 s, and the node ends a command after 90 s without a heartbeat. Two nodes share the bandwidth of workers. */
+    @ParameterizedTest
+    @CsvSource({"bucket, 600kB", "directory, 300kB"})
+    void aSlowReadGetsHeartbeats(String storage, String bandwidth, @TempDir Path folder) throws IOException {
+        String namespace = "slow-" + storage;
+        JobsWorkstation user = withFiles(namespace, "local-path", 43, folder);
+        if (storage.equals("directory")) {
+            user = JobsWorkstation.withDirectory(lab, namespace, Files.createDirectory(folder.resolve(storage)));
+        }
+        user.useJobs("bandwidth: " + bandwidth + ", ", "");
+
+        assertThat(user.backup()).isGreaterThan(43 << 20);
+
+        assertNothingIsLeft(namespace);
+        lab.deleteNamespace(namespace);
     }
 
     @Test
