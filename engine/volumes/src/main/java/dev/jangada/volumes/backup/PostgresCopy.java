@@ -1,5 +1,6 @@
 package dev.jangada.volumes.backup;
 
+import dev.jangada.concurrent.Watched;
 import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
@@ -30,7 +31,7 @@ record PostgresCopy(RunContext run, DatabaseContainer server, Map<String, Volume
             List<VolumeCopy> parts =
                     directories.all().stream().map(this::volumeOf).distinct().toList();
             DatabaseContainer.ClaimPath data = directories.data();
-            watched(mode, () -> {
+            Watched.by(mode::check).run(() -> {
                 parts.forEach(VolumeCopy::readFiles);
                 if (directories.isStandby()) {
                     // A standby's backup ends at the position in this file, so it is read after all others.
@@ -40,7 +41,7 @@ record PostgresCopy(RunContext run, DatabaseContainer server, Map<String, Volume
             String label = mode.stop();
             Map<String, String> labelFile = Map.of(data.resolve("backup_label"), label);
             DatabaseContainer.ClaimPath log = directories.log();
-            watched(mode, () -> {
+            Watched.by(mode::check).run(() -> {
                 boolean isOneVolume = log.claim().equals(data.claim());
                 amend(log, new Amendment.Reread(List.of(log.path()), isOneVolume ? labelFile : Map.of()));
                 if (!isOneVolume) {
@@ -88,14 +89,5 @@ record PostgresCopy(RunContext run, DatabaseContainer server, Map<String, Volume
     private void amend(DatabaseContainer.ClaimPath directory, Amendment amendment) {
         VolumeCopy copy = volumeOf(directory);
         copy.use(copy.amended(amendment));
-    }
-
-    private static void watched(PostgresBackupMode mode, Runnable work) {
-        var _ = Watched.run(
-                () -> {
-                    work.run();
-                    return true;
-                },
-                mode::check);
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.backup;
 
 import dev.jangada.backup.schedule.UnitFiles;
+import dev.jangada.concurrent.Watched;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.problem.ExitCode;
@@ -134,14 +135,16 @@ public final class VolumeBackupRun {
         }
     }
 
+    private void requireTimeLeft(Instant deadline) {
+        if (run.clock().instant().isAfter(deadline)) {
+            throw new Problem(ExitCode.FAILED, VolumeBackupMessage.RUN_TIMED_OUT);
+        }
+    }
+
     private void storeInTime(VolumePlan plan, Instant deadline) {
         plan.gaps().forEach(gap -> gaps.put(gap.name(), gap));
         try {
-            var _ = Watched.run(() -> storeAll(plan), () -> {
-                if (run.clock().instant().isAfter(deadline)) {
-                    throw new Problem(ExitCode.FAILED, VolumeBackupMessage.RUN_TIMED_OUT);
-                }
-            });
+            var _ = Watched.by(() -> requireTimeLeft(deadline)).get(() -> storeAll(plan));
         } catch (Problem late) {
             Stream.concat(
                             plan.dumps().stream().map(Dump::name),

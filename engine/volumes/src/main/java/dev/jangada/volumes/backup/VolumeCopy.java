@@ -3,6 +3,7 @@ package dev.jangada.volumes.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Interruption;
+import dev.jangada.concurrent.Watched;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.Amendment;
@@ -383,19 +384,17 @@ final class VolumeCopy implements AutoCloseable {
         Transfer transfer = run.transferOf(planned.name());
         VolumeWriter into = writer();
         Optional<CapturedTree> earlier = Optional.ofNullable(reading).map(Reading::tree);
-        CapturedTree tree = Watched.run(
-                () -> {
-                    try {
-                        return earlier.map(first -> into.captureAgain(mover, location, transfer, first, amendment))
-                                .orElseGet(() -> into.capture(mover, location, transfer));
-                    } catch (Problem problem) {
-                        if (!Interruption.caused(problem)) {
-                            tolerant.run();
-                        }
-                        throw problem;
-                    }
-                },
-                tolerant);
+        CapturedTree tree = Watched.by(tolerant).get(() -> {
+            try {
+                return earlier.map(first -> into.captureAgain(mover, location, transfer, first, amendment))
+                        .orElseGet(() -> into.capture(mover, location, transfer));
+            } catch (Problem problem) {
+                if (!Interruption.caused(problem)) {
+                    tolerant.run();
+                }
+                throw problem;
+            }
+        });
         check.run();
         return tree;
     }

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.drill;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Watched;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.kube.cluster.exec.PodExec;
@@ -126,10 +127,11 @@ final class DrillNamespace implements AutoCloseable {
                 .open(KubeObject.of(mounting.object()), KubeObject.of(claim), KubeObject.of(volume));
     }
 
-    /** Writes the backup of a PVC into its copy. */
+    /** Writes the backup of a PVC into its copy. That keeps the volume mounted, so it stops with the Pod. */
     void fill(String claim, VolumeBackup backup) {
-        Objects.requireNonNull(volumes.get(claim))
-                .write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {});
+        VolumeAccess.OpenVolume volume = Objects.requireNonNull(volumes.get(claim));
+        Watched.by(Objects.requireNonNull(pod)::requireNotDeleted)
+                .run(() -> volume.write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {}));
     }
 
     /** Cuts the network of the Pod, and lets its application start. */

@@ -96,6 +96,17 @@ final class DrillPod {
                 .start();
     }
 
+    /** Throws if the Pod is being deleted, as in a drain. An API server that does not respond says nothing about that. */
+    void requireNotDeleted() {
+        try {
+            var _ = refresh();
+        } catch (Problem problem) {
+            if (problem.is(WorkloadMessage.POD_ENDED)) {
+                throw problem;
+            }
+        }
+    }
+
     private ObjectNode refresh() {
         pod = api.refresh(VolumeApi.POD, pod)
                 .filter(now -> !VolumeApi.isTerminating(now))

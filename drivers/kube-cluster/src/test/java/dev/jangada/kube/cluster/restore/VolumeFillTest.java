@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.Planner;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -277,6 +279,29 @@ final class VolumeFillTest extends VolumeDataTarget {
         files.whileWriting = () -> {};
         assertThat(apply(plan, source).failures()).isEmpty();
         assertRestored("full", 1);
+    }
+
+    /** The kubelet cannot unmount the volume while it is being written. */
+    @Test
+    void aWriteStopsWhenItsHelperPodIsEvicted() {
+        FakeSource source = backup("drained", "fast", "data-db-0").add(statefulSet("drained", 1, "data"));
+        Plan plan = plan(source, "drained");
+        var isStopped = new AtomicBoolean();
+        files.whileWriting = () -> {
+            api.delete("/api/v1/namespaces/drained/pods?labelSelector=" + DataMarks.RESTORE_LABEL);
+            try {
+                Backoff.sleep(Duration.ofMinutes(2));
+            } finally {
+                isStopped.set(Thread.currentThread().isInterrupted());
+            }
+        };
+
+        assertThat(reasons(apply(plan, source))).containsExactly(RestoreMessage.DATA_HELPER_LOST);
+        assertThat(isStopped).isTrue();
+
+        files.whileWriting = () -> {};
+        assertThat(apply(plan, source).failures()).isEmpty();
+        assertRestored("drained", 1);
     }
 
     @Test

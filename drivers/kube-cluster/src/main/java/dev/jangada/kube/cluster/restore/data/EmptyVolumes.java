@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.restore.data;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.jangada.concurrent.Watched;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
@@ -12,6 +13,7 @@ import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.cluster.storage.StorageLocation;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,13 +37,22 @@ final class EmptyVolumes {
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
         run.withFiles(helper, pvc, files -> {
             if (begin(claim, pvc, helper.tree().at("/spec/nodeName").asText(), files)) {
-                run.write(files, claim.data());
+                Watched.by(() -> stopIfLost(helper)).run(() -> run.write(files, claim.data()));
             } else {
                 run.journal.writeDataStep(claim.number(), DataStep.KEPT, volume);
                 run.skip(claim.data());
             }
         });
         run.journal.writeDataStep(claim.number(), DataStep.WRITTEN, volume);
+    }
+
+    /** A write keeps the volume mounted, and would block the drain that has evicted its helper Pod. */
+    private void stopIfLost(KubeObject helper) {
+        try {
+            run.requireRunning(helper);
+        } catch (Problem checkedAgainAfterTheWrite) {
+            return;
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.Watched;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Outcome;
@@ -29,13 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -295,32 +289,12 @@ public final class VolumeOverwriter {
 
     /** Runs work on another thread, and interrupts it as soon as a Pod wants the PVC. */
     private void whileUnused(KubeObject helper, Runnable work) {
-        try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<?> task = thread.submit(work);
-            try {
-                while (!isDone(task)) {
-                    requireUnused();
-                    run.requireRunning(helper);
-                }
-                requireUnused();
-            } finally {
-                task.cancel(true);
-            }
-        }
-    }
-
-    private static boolean isDone(Future<?> task) {
-        try {
-            task.get(BETWEEN_POD_CHECKS.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while volume data was written");
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
-        }
+        Runnable check = () -> {
+            requireUnused();
+            run.requireRunning(helper);
+        };
+        new Watched(BETWEEN_POD_CHECKS, check).run(work);
+        requireUnused();
     }
 
     private void startIfComplete() {
