@@ -80,14 +80,12 @@ public final class ChangeLogCopy {
 
     /** A recorder of another etcd may have continued the timeline in the target, and two histories must not be joined. */
     private static boolean agrees(ChangeLog source, ChangeLog target, Timeline timeline) {
-        long last = timeline.last().revision();
+        long last = Math.min(
+                timeline.last().revision(),
+                source.timeline(timeline.id()).orElse(timeline).last().revision());
         try {
-            List<Change> copied =
-                    target.changesOf(timeline.id(), timeline.spans().getLast(), last);
-            List<Change> original = source.timeline(timeline.id())
-                    .flatMap(found -> found.spanOf(last))
-                    .map(span -> source.changesOf(timeline.id(), span, last))
-                    .orElse(List.of());
+            List<Change> copied = changesOf(target, timeline.id(), last);
+            List<Change> original = changesOf(source, timeline.id(), last);
             return copied.isEmpty() || original.isEmpty() || copied.equals(original);
         } catch (Problem e) {
             // Damage must not keep the other changes from being copied.
@@ -96,14 +94,28 @@ public final class ChangeLogCopy {
         }
     }
 
-    /** A recorder may have written to the target, and a copy would mix its changes with others. */
+    private static List<Change> changesOf(ChangeLog log, String timeline, long revision) {
+        return log.timeline(timeline)
+                .flatMap(found -> found.spanOf(revision))
+                .map(span -> log.changesOf(timeline, span, revision))
+                .orElse(List.of());
+    }
+
+    /**
+     * A recorder may be writing to the target, and a copy would mix its changes with others. If none is, the source may lack the end of a
+     * timeline: its storage was set back, and its recorder has not caught up.
+     */
     private static boolean has(ChangeLog source, Timeline timeline) {
         Optional<FoldIndex.Entry> folded = Optional.ofNullable(
                 source.catalog().folded().index().timelines().get(timeline.id()));
+        boolean hasEnded = timeline.last()
+                .time()
+                .plus(MAX_CLOCK_DIFFERENCE)
+                .isBefore(source.clock().instant());
         return source.timeline(timeline.id())
                 .map(found -> found.last().revision())
                 .or(() -> folded.map(FoldIndex.Entry::floor))
-                .filter(revision -> revision >= timeline.last().revision())
+                .filter(revision -> hasEnded || revision >= timeline.last().revision())
                 .isPresent();
     }
 

@@ -245,13 +245,38 @@ class ChangeExpiryTest {
     }
 
     @Test
-    void aCopyNeverJoinsTwoHistories() {
+    void aCopyKeepsTheChangesThatTheSourceHasLost() {
+        var warnings = new ArrayList<Problem>();
+        try (Repository target = PlainRepository.init(root.resolve("second"))) {
+            recording.files(3).fold();
+            ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add);
+            Recording.record(ChangeWriter.open(target, CLUSTER, root.resolve("lost"), 0), 9);
+
+            for (long last : new long[] {6, 12}) {
+                recording.files(last).fold();
+                long end = Math.max(last, 9);
+
+                assertThat(ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add))
+                        .contains(new Point(recording.timeline, end, timeOf(end)));
+                assertThat(Recording.all(
+                                ChangeLog.open(target, CLUSTER).read(recording.timeline, 0, end, ChangeFilter.ALL)))
+                        .isEqualTo(Recording.history(0, end));
+            }
+            assertThat(warnings).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4, 9})
+    void aCopyNeverJoinsTwoHistories(long lastOfTheTarget) {
         var warnings = new ArrayList<Problem>();
         try (Repository target = PlainRepository.init(root.resolve("second"))) {
             recording.files(3);
             ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add);
             ChangeWriter other = ChangeWriter.open(target, CLUSTER, root.resolve("failover"), 0);
-            other.append(List.of(Recording.put(4, 0, "/registry/configmaps/other/c", new byte[1], 0)));
+            for (long revision = 4; revision <= lastOfTheTarget; revision++) {
+                other.append(List.of(Recording.put(revision, 0, "/registry/configmaps/other/c", new byte[1], 0)));
+            }
             other.flush();
             recording.files(6).fold();
 
@@ -280,7 +305,10 @@ class ChangeExpiryTest {
             }
             assertThat(warnings).isEmpty();
 
-            Recording.record(ChangeWriter.open(target, CLUSTER, root.resolve("failover"), 0), 15);
+            ChangeWriter running = ChangeWriter.open(target, CLUSTER, root.resolve("failover"), 0);
+            Recording.record(running, 15);
+            running.confirm(Instant.now());
+            running.flush();
             assertThat(ChangeLogCopy.copy(recording.repository, target, CLUSTER, warnings::add))
                     .isEmpty();
             assertThat(warnings)
