@@ -87,7 +87,7 @@ record Alarms(Machine machine) {
         }
         // A later part of a run can end the cause of a failed step. The message about that must name the failure.
         String resolutions = machine.monitor.takeResolutions();
-        boolean outlastsItsCause = findings.equals(List.of("run-not-well"))
+        boolean outlastsItsCause = Set.copyOf(findings).equals(Set.of("run-not-well"))
                 && !errors.isEmpty()
                 && errors.stream().allMatch(resolutions::contains);
         assertThat(machine.monitor.problems().isEmpty() && !outlastsItsCause)
