@@ -28,8 +28,7 @@ public final class RemoteScript {
     /** The error of the script's {@code cd}. */
     private static final Pattern CANNOT_ENTER = Pattern.compile("^/(tmp|volume): .*cd: ", Pattern.MULTILINE);
 
-    /** The exit code after SIGKILL. */
-    private static final int KILLED = 137;
+    private static final int EXIT_CODE_AFTER_SIGKILL = 137;
 
     /** Flushing all dirty pages of a large node shows no progress. */
     private static final int FLUSH_TIMEOUT_FACTOR = 12;
@@ -134,7 +133,7 @@ public final class RemoteScript {
             case 95 -> throw problem(ExitCode.FAILED, TreeMessage.STAGED_GONE);
             case 96 -> throw problem(ExitCode.FAILED, TreeMessage.NOT_A_DEVICE);
             case 97 -> throw problem(ExitCode.REFUSED, TreeMessage.DEVICE_MOUNTED, error);
-            case KILLED ->
+            case EXIT_CODE_AFTER_SIGKILL ->
                 throw problem(
                         ExitCode.FAILED,
                         TreeMessage.ENDED_BY_HOST,
