@@ -1,6 +1,7 @@
 // Command fake-csi is a minimal CSI driver behind the real sidecars. A volume is a directory on one node, and a snapshot is a copy.
+// With the address of a Ceph monitor, a volume is an RBD image that is attached to one node at a time.
 //
-// Usage: fake-csi SOCKET DIRECTORY NODE
+// Usage: fake-csi SOCKET DIRECTORY NODE [MONITOR]
 package main
 
 import (
@@ -15,19 +16,30 @@ import (
 	"google.golang.org/grpc"
 )
 
-const driverName = "fake-csi.lab.test"
-
 type driver struct {
 	csi.UnimplementedIdentityServer
 	csi.UnimplementedControllerServer
 	csi.UnimplementedNodeServer
 	directory string
 	node      string
+	name      string
+	// The nodes that have these labels can use its volumes.
+	segments map[string]string
 }
 
 func main() {
 	socket := os.Args[1]
-	d := &driver{directory: os.Args[2], node: os.Args[3]}
+	d := &driver{directory: os.Args[2], node: os.Args[3], name: "fake-csi.lab.test"}
+	d.segments = map[string]string{d.name + "/node": d.node}
+	var storage interface {
+		csi.ControllerServer
+		csi.NodeServer
+	} = d
+	if len(os.Args) > 4 {
+		d.name = "fake-rbd.lab.test"
+		d.segments = map[string]string{d.name + "/client": "true"}
+		storage = rbdDriver{d, os.Args[4]}
+	}
 	for _, directory := range []string{filepath.Dir(socket), d.volume(""), d.snapshot("")} {
 		if err := os.MkdirAll(directory, 0o700); err != nil {
 			log.Fatal(err)
@@ -47,8 +59,8 @@ func main() {
 			return handle(ctx, request)
 		}))
 	csi.RegisterIdentityServer(server, d)
-	csi.RegisterControllerServer(server, d)
-	csi.RegisterNodeServer(server, d)
+	csi.RegisterControllerServer(server, storage)
+	csi.RegisterNodeServer(server, storage)
 	log.Fatal(server.Serve(listener))
 }
 
@@ -61,11 +73,11 @@ func (d *driver) snapshot(id string) string {
 }
 
 func (d *driver) topology() *csi.Topology {
-	return &csi.Topology{Segments: map[string]string{driverName + "/node": d.node}}
+	return &csi.Topology{Segments: d.segments}
 }
 
 func (d *driver) GetPluginInfo(context.Context, *csi.GetPluginInfoRequest) (*csi.GetPluginInfoResponse, error) {
-	return &csi.GetPluginInfoResponse{Name: driverName, VendorVersion: "1"}, nil
+	return &csi.GetPluginInfoResponse{Name: d.name, VendorVersion: "1"}, nil
 }
 
 func (d *driver) Probe(context.Context, *csi.ProbeRequest) (*csi.ProbeResponse, error) {

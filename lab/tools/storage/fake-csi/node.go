@@ -16,17 +16,22 @@ func (d *driver) NodeGetCapabilities(context.Context, *csi.NodeGetCapabilitiesRe
 }
 
 func (d *driver) NodePublishVolume(_ context.Context, request *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
+	return publish(d.volume(request.VolumeId), request)
+}
+
+// publish binds a directory or a device.
+func publish(source string, request *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
 	options := "bind"
 	if request.Readonly {
 		options += ",ro"
 	}
 	return &csi.NodePublishVolumeResponse{},
-		shell(`mkdir -p "$2"; mountpoint -q "$2" || mount -o "$3" "$1" "$2"`, d.volume(request.VolumeId), request.TargetPath, options)
+		shell(`! mountpoint -q "$2" || exit 0; if [ -b "$1" ]; then touch "$2"; else mkdir -p "$2"; fi; mount -o "$3" "$1" "$2"`, source, request.TargetPath, options)
 }
 
 func (d *driver) NodeUnpublishVolume(_ context.Context, request *csi.NodeUnpublishVolumeRequest) (*csi.NodeUnpublishVolumeResponse, error) {
 	if _, err := os.Stat(request.TargetPath); os.IsNotExist(err) {
 		return &csi.NodeUnpublishVolumeResponse{}, nil
 	}
-	return &csi.NodeUnpublishVolumeResponse{}, shell(`if mountpoint -q "$1"; then umount "$1"; fi; rmdir "$1"`, request.TargetPath)
+	return &csi.NodeUnpublishVolumeResponse{}, shell(`if mountpoint -q "$1"; then umount "$1"; fi; rm -d "$1"`, request.TargetPath)
 }

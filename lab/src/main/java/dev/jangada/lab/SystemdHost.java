@@ -3,7 +3,6 @@ package dev.jangada.lab;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ import java.util.function.Consumer;
  * <p>It shares the network with this machine, so that what listens on loopback can be reached from it, and has no address of its own;
  * unless it is connected with a {@link HostNetwork}, where people reach it with SSH.
  */
-public final class SystemdHost implements AutoCloseable {
+public final class SystemdHost implements LabHost, AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     static final String PART = "systemd-host";
@@ -141,7 +140,7 @@ public final class SystemdHost implements AutoCloseable {
         }
     }
 
-    /** Its host name. */
+    @Override
     public String name() {
         return options.name.isEmpty() ? machine() : options.name;
     }
@@ -159,12 +158,7 @@ public final class SystemdHost implements AutoCloseable {
         return options.address;
     }
 
-    /** Runs a command in it as root, as root's shell would: at {@code /root}, with nothing but the usual variables. */
-    public CommandResult run(String... words) {
-        return run(new byte[0], words);
-    }
-
-    /** The same with these bytes as the command's input. */
+    @Override
     public CommandResult run(byte[] input, String... words) {
         var command = new ArrayList<>(
                 List.of("nsenter", "--target=" + leader, "--all", "--wd=/proc/" + leader + "/root/root"));
@@ -177,33 +171,6 @@ public final class SystemdHost implements AutoCloseable {
     /** The words that make a program of this machine use the network of the host. */
     List<String> inItsNetwork() {
         return List.of("nsenter", "--target=" + leader, "--net");
-    }
-
-    /** Runs a script in it with {@code sh}, which must succeed, and gives its output. */
-    public String shell(String script) {
-        return run("sh", "-ec", script).orFail();
-    }
-
-    /** Writes a file in it that only root can read, with the folders that it needs. */
-    public void write(String file, String content) {
-        var _ = run(
-                        content.getBytes(StandardCharsets.UTF_8),
-                        "sh",
-                        "-c",
-                        "umask 077; mkdir -p \"$(dirname \"$1\")\"; cat >\"$1\"",
-                        "write",
-                        file)
-                .orFail();
-    }
-
-    /** Reads a file in it. */
-    public String read(String file) {
-        return run("cat", file).orFail();
-    }
-
-    /** Whether there is such a file in it. */
-    public boolean has(String file) {
-        return run("test", "-e", file).exit() == 0;
     }
 
     /**

@@ -6,7 +6,9 @@ import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.EtcdGateway;
 import dev.jangada.lab.EtcdVersion;
 import dev.jangada.lab.HostNetwork;
+import dev.jangada.lab.KernelHost;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.LabHost;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.Run;
 import dev.jangada.lab.SystemdHost;
@@ -25,6 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Real hosts in a network of their own, {@code node1} and so on, in one of the {@link Layout layouts}: sshd, and etcd 3.6 with TLS on the masters; if
@@ -43,6 +48,7 @@ public final class HostCluster implements AutoCloseable {
     private Api api;
     private final boolean hasEtcd;
     private final Map<String, SystemdHost> hosts = new LinkedHashMap<>();
+    private final List<KernelHost> kernelHosts = new ArrayList<>();
     private final Map<String, EtcdGateway> members = new LinkedHashMap<>();
 
     private HostCluster(Path folder, HostClusterOptions options, boolean detached) {
@@ -247,15 +253,44 @@ public final class HostCluster implements AutoCloseable {
             host(node.name()).bootAt(node.address());
             return node;
         });
+        writeClientFiles();
+        api.close();
+        members.values().forEach(EtcdGateway::close);
+        api = connect();
+    }
+
+    private void writeClientFiles() {
         ssh.writeClientFiles(nodes);
         try {
             inventory = new Inventory(folder, nodes, layout, ssh, Files.readString(kubeconfig()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        api.close();
-        members.values().forEach(EtcdGateway::close);
-        api = connect();
+    }
+
+    /** Adds workers with their own kernel to a cluster that kubeadm has installed, and waits until they are ready. */
+    public List<KernelHost> addKernelNodes(int count) {
+        HostLauncher launcher = installation.launcher();
+        List<Node> added = IntStream.rangeClosed(nodes.size() + 1, nodes.size() + count)
+                .mapToObj(launcher::node)
+                .toList();
+        added.forEach(ssh::add);
+        nodes = Stream.concat(nodes.stream(), added.stream()).toList();
+        writeClientFiles();
+        String pause = HostLauncher.SHARED + "/pause-image";
+        var _ = hosts().getFirst()
+                .shell("ctr --namespace k8s.io images export --local " + pause + " " + ContainerStore.PAUSE);
+        List<KernelHost> booted = List.copyOf(Concurrently.map(added, node -> launcher.bootKernel(node, authority()))
+                .values());
+        ClusterSetup.awaitNodes(api, added, Instant.EPOCH);
+        Concurrently.map(booted, host -> host.shell("ctr --namespace k8s.io images import --local " + pause));
+        kernelHosts.addAll(booted);
+        return booted;
+    }
+
+    /** The workers with their own kernel, which {@link #hosts} does not have. */
+    public List<KernelHost> kernelHosts() {
+        return List.copyOf(kernelHosts);
     }
 
     private static boolean hasLeader(EtcdGateway member) {
@@ -313,6 +348,12 @@ public final class HostCluster implements AutoCloseable {
             action.accept(host);
             return host;
         });
+    }
+
+    /** The same, also with those that have their own kernel. */
+    public void onEachNode(Function<LabHost, String> action) {
+        Concurrently.map(
+                Stream.<LabHost>concat(hosts().stream(), kernelHosts.stream()).toList(), action);
     }
 
     /** Cuts the power of all hosts, and deletes their disks and their network. */

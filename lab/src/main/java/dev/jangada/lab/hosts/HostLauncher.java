@@ -1,7 +1,11 @@
 package dev.jangada.lab.hosts;
 
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.HostNetwork;
+import dev.jangada.lab.KernelHost;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.SystemdHost;
+import dev.jangada.lab.pki.Authority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,15 +45,20 @@ final class HostLauncher {
         this.options = options;
         this.detached = detached;
         this.nodes = IntStream.rangeClosed(1, options.masters + options.workers)
-                .mapToObj(number -> new Node(
-                        options.namePrefix + number,
-                        network.address(FIRST_ADDRESS + number - 1),
-                        number <= options.masters,
-                        number))
+                .mapToObj(this::node)
                 .toList();
         this.ssh = new SshFiles(folder, nodes);
         this.programs = Programs.of(folder, options.layout, options.version, hasContainers());
         this.shared = directory(folder.resolve("shared"));
+    }
+
+    /** The host with a number, from 1. */
+    Node node(int number) {
+        return new Node(
+                options.namePrefix + number,
+                network.address(FIRST_ADDRESS + number - 1),
+                number <= options.masters,
+                number);
     }
 
     private static Path directory(Path path) {
@@ -60,7 +69,7 @@ final class HostLauncher {
         }
     }
 
-    String share(String part) {
+    synchronized String share(String part) {
         if (!Files.exists(shared.resolve(part))) {
             Programs.add(part, shared);
         }
@@ -87,6 +96,30 @@ final class HostLauncher {
         return options.kubernetes || options.layout == Layout.KUBEADM;
     }
 
+    private FirstFiles firstFiles(Node node) {
+        var files = new FirstFiles(folder.resolve(node.name()).resolve("files"));
+        ssh.write(node, files);
+        return files.file("/usr/lib/systemd/system.conf.d/lab.conf", 0644, FirstFiles.Owner.ROOT, GO_RUNTIME);
+    }
+
+    /** Boots a worker with its own kernel and a new disk. */
+    KernelHost bootKernel(Node node, Authority authority) {
+        KernelNodeFiles.write(node, authority, nodes.getFirst().apiServerUrl(), firstFiles(node));
+        var _ = CommandResult.of(
+                        List.of(
+                                "sh",
+                                "-c",
+                                Programs.resource("make-kernel-disk"),
+                                "make-kernel-disk",
+                                folder.resolve(node.name()).toString(),
+                                Parts.path("systemd-host").toString(),
+                                Parts.path("kernel-node").toString(),
+                                programs.toString()),
+                        new byte[0])
+                .orFail();
+        return new KernelHost(folder, node.name(), network, node.address(), ssh.configuration(), detached);
+    }
+
     /**
      * Boots all hosts with new disks.
      *
@@ -96,10 +129,7 @@ final class HostLauncher {
     Map<Node, SystemdHost> boot(int megabytes, BiConsumer<Node, FirstFiles> content) {
         return Concurrently.map(nodes, node -> {
             Path own = folder.resolve(node.name());
-            var files = new FirstFiles(own.resolve("files"));
-            ssh.write(node, files);
-            files.file("/usr/lib/systemd/system.conf.d/lab.conf", 0644, FirstFiles.Owner.ROOT, GO_RUNTIME);
-            content.accept(node, files);
+            content.accept(node, firstFiles(node));
             return SystemdHost.start(
                     own,
                     host -> {

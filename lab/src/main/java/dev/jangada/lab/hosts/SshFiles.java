@@ -17,10 +17,16 @@ final class SshFiles {
 
     SshFiles(Path folder, List<Node> nodes) {
         this.folder = folder;
-        this.nodes = nodes;
+        this.nodes = new ArrayList<>(nodes);
         SshServer.newKey(privateKey(), "ed25519", "");
         nodes.forEach(node -> SshServer.newKey(hostKey(node), "ed25519", ""));
         writeClientFiles(nodes);
+    }
+
+    /** Gives a further host a key. */
+    void add(Node node) {
+        nodes.add(node);
+        SshServer.newKey(hostKey(node), "ed25519", "");
     }
 
     /** Writes {@code known_hosts} and {@code ssh_config} for the addresses that the hosts have now. */

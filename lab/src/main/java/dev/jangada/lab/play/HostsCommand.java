@@ -7,6 +7,7 @@ import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.HostClusterOptions;
 import dev.jangada.lab.hosts.Layout;
 import dev.jangada.lab.kubespray.KubesprayLab;
+import dev.jangada.lab.storage.AttachedDisks;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
@@ -88,15 +89,18 @@ final class HostsCommand {
     }
 
     private void upWithVolumes(String words) throws IOException {
-        Matcher options =
-                Pattern.compile(VOLUMES + "( --csi)?(?: --workers (\\d))?").matcher(words);
+        Matcher options = Pattern.compile(VOLUMES + "( --csi)?(?: --workers (\\d))?(?: --kernels ([1-9]))?")
+                .matcher(words);
         if (!options.matches()) {
-            throw new LabException("say: lab/hosts up --volumes [--csi] [--workers N]");
+            throw new LabException("say: lab/hosts up --volumes [--csi] [--workers N] [--kernels N]");
         }
         int workers = Integer.parseInt(Objects.requireNonNullElse(options.group(2), "0"));
         say.println("Starting hosts in " + hosts.folder());
         HostCluster running = hosts.up(() -> {
             VolumeLab lab = VolumeLab.start(hosts.folder(), workers, true);
+            if (options.group(3) != null) {
+                var _ = AttachedDisks.install(lab, Integer.parseInt(options.group(3)));
+            }
             lab.installPostgres();
             if (options.group(1) != null) {
                 lab.installCsi();

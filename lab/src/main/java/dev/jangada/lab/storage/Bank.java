@@ -7,6 +7,7 @@ import dev.jangada.lab.Wait;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A real database with accounts that always add up to the same sum, in the Pod {@code NAME-0} with the PVC {@code data-NAME-0}. PostgreSQL
@@ -36,8 +37,13 @@ public enum Bank {
 
     /** Creates the server, after {@link VolumeLab#installDatabases}. */
     public void create(VolumeLab lab, String namespace) {
-        var _ = lab.cluster().host("node1").shell("install -d -m 777 /run/bank");
-        lab.apply(namespace, manifest("bank.yaml"));
+        create(lab, namespace, UnaryOperator.identity());
+    }
+
+    /** The same with changes to its manifests. */
+    public void create(VolumeLab lab, String namespace, UnaryOperator<String> change) {
+        lab.cluster().onEachNode(node -> node.shell("install -d -m 777 /run/bank"));
+        lab.apply(namespace, change.apply(manifest("bank.yaml")));
     }
 
     /** Starts the Pod {@code two}, with one MariaDB on each of the PVCs {@code a} and {@code b}. */
@@ -48,11 +54,18 @@ public enum Bank {
 
     /** Starts transfers, which end at the first error, and waits for one. SQLite has no server, so they run in its own Pod. */
     public void startTransfers(VolumeLab lab, String namespace) {
+        startTransfers(lab, namespace, UnaryOperator.identity());
+    }
+
+    /** The same with changes to the manifests of the client. */
+    public void startTransfers(VolumeLab lab, String namespace, UnaryOperator<String> change) {
         lab.awaitReady(namespace, pod());
         if (this == SQLITE) {
             lab.exec(namespace, pod(), "setsid sh -c 'bank transfer; touch /tmp/failed' </dev/null >/tmp/log 2>&1 &");
         } else {
-            lab.apply(namespace + "-clients", manifest("bank-client.yaml").replace("${namespace}", namespace));
+            lab.apply(
+                    namespace + "-clients",
+                    change.apply(manifest("bank-client.yaml")).replace("${namespace}", namespace));
         }
         Wait.until(
                 START_TIMEOUT,

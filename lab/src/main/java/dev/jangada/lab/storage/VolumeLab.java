@@ -1,7 +1,9 @@
 package dev.jangada.lab.storage;
 
 import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.KernelHost;
 import dev.jangada.lab.LabException;
+import dev.jangada.lab.LabHost;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.Run;
 import dev.jangada.lab.SystemdHost;
@@ -35,9 +37,10 @@ public final class VolumeLab implements AutoCloseable {
     /** Where the local-path provisioner creates volumes on every node. It is on this machine's file system, so never freeze it. */
     public static final String LOCAL_PATH = "/opt/local-path-provisioner";
 
+    static final String CEPH_DATA = "/var/lib/lab-ceph";
+    static final String KUBECONFIG = "--kubeconfig=/etc/kubernetes/admin.conf";
+
     private static final String CSI_DATA = "/var/lib/fake-csi";
-    private static final String CSI_SOCKET = "/var/lib/kubelet/plugins/fake-csi/csi.sock";
-    private static final String KUBECONFIG = "--kubeconfig=/etc/kubernetes/admin.conf";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final HostCluster cluster;
@@ -83,7 +86,8 @@ public final class VolumeLab implements AutoCloseable {
                         .kubernetes()
                         .workers(workers)
                         .mounted(LOCAL_PATH)
-                        .mounted(CSI_DATA),
+                        .mounted(CSI_DATA)
+                        .mounted(CEPH_DATA),
                 detached));
         try {
             lab.install(workers);
@@ -109,28 +113,16 @@ public final class VolumeLab implements AutoCloseable {
      * tests that are tagged {@code full} use this.
      */
     public void installCsi() {
-        kubectl("create", "--kustomize", Parts.path("snapshot-crds").toString());
-        kubectl("wait", "crd", "--all", "--for=condition=Established", "--timeout=" + TIMEOUT.toSeconds() + "s");
-        apply("default", resource("fake-csi.yaml"));
-        String address = "--csi-address=" + CSI_SOCKET;
-        startService("fake-csi", CSI_SOCKET, CSI_DATA, "node1");
-        startService(
-                "csi-node-driver-registrar",
-                address,
-                "--kubelet-registration-path=" + CSI_SOCKET,
-                "--plugin-registration-path=/var/lib/kubelet/plugins_registry");
-        startService("csi-provisioner", address, KUBECONFIG);
-        // If a snapshot is deleted while the driver creates it, the sidecar may only notice at its next resync, by
-        // default after 15 minutes.
-        startService("csi-snapshotter", address, KUBECONFIG, "--resync-period=30s");
-        startService("snapshot-controller", KUBECONFIG);
-        Wait.until(
-                TIMEOUT,
-                () -> cluster.api()
-                        .get("/apis/storage.k8s.io/v1/csinodes/node1")
-                        .at("/spec/drivers")
-                        .has(0),
-                () -> new LabException("the CSI driver is not registered:\n" + diagnosis()));
+        var driver = new CsiDriver(this, "fake-csi", List.of());
+        driver.startController();
+        driver.register(cluster.host("node1"));
+    }
+
+    /** Adds workers with their own kernel. Of the images so far, they get only {@link #SHELL_IMAGE}. */
+    List<KernelHost> addKernelNodes(int count) {
+        List<KernelHost> added = cluster.addKernelNodes(count);
+        importImage("shell-image");
+        return added;
     }
 
     /** Lets the kubelet of {@code node1} give each Pod a control group, as it does outside the lab. That restarts the control plane. */
@@ -170,20 +162,21 @@ public final class VolumeLab implements AutoCloseable {
     /** Makes the image in an archive of this machine available on all nodes. */
     public void importImage(Path archive) throws IOException {
         byte[] image = Files.readAllBytes(archive);
-        cluster.all(host -> {
-            var _ = host.run(image, "ctr", "--namespace", "k8s.io", "images", "import", "--local", "-")
-                    .orFail();
-        });
+        cluster.onEachNode(host -> host.run(image, "ctr", "--namespace", "k8s.io", "images", "import", "--local", "-")
+                .orFail());
     }
 
     void importImage(String part) {
         String archive = cluster.share(part);
-        cluster.all(host -> host.shell("ctr --namespace k8s.io images import --local " + archive));
+        cluster.onEachNode(host -> host.shell("ctr --namespace k8s.io images import --local " + archive));
     }
 
     void startService(String part, String... arguments) {
-        SystemdHost host = cluster.host("node1");
-        host.write("/etc/systemd/system/" + part + ".service", """
+        startService(cluster.host("node1"), part, part, arguments);
+    }
+
+    void startService(LabHost host, String unit, String part, String... arguments) {
+        host.write("/etc/systemd/system/" + unit + ".service", """
                 [Unit]
                 StartLimitIntervalSec=0
 
@@ -196,7 +189,7 @@ public final class VolumeLab implements AutoCloseable {
                 WantedBy=multi-user.target
                 """.formatted(
                         cluster.share(part), String.join(" ", arguments)));
-        var _ = host.shell("systemctl enable --now " + part);
+        var _ = host.shell("systemctl enable --now " + unit);
     }
 
     /** The hosts, with their inventory and kubeconfig. */
