@@ -11,6 +11,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.HelperPodSpec;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
@@ -74,9 +75,10 @@ final class DrillNamespace implements AutoCloseable {
     void create(long bytes) {
         statements.step(WorkloadMessage.WHILE_RESTORING);
         namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "baseline");
-        var _ = temporary.create(VolumeApi.NAMESPACE, namespace);
+        ObjectNode created = temporary.create(VolumeApi.NAMESPACE, namespace);
         var _ = api.create(VolumeApi.NETWORK_POLICY, denyAll());
         ObjectNode manifest = spec.manifest(name(), context.hosts(), limit);
+        HelperPodSpec.setController(manifest, VolumeApi.NAMESPACE, created);
         // Without its PVCs and Secrets, the Pod cannot start before it has been checked.
         ObjectNode admitted = api.refresh(VolumeApi.POD, temporary.create(VolumeApi.POD, manifest))
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, WorkloadMessage.POD_ENDED, "deleted"));

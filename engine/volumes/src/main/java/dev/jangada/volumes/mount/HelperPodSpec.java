@@ -3,6 +3,7 @@ package dev.jangada.volumes.mount;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.ResourceKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public record HelperPodSpec(List<? extends JsonNode> claims, boolean isWritable,
     public ObjectNode manifest(NodeHosts hosts) {
         ObjectNode pod = TemporaryObjects.named(VolumeApi.POD, claims.getFirst());
         refuseSidecars(pod);
+        setController(pod, VolumeApi.PVC, claims.getFirst());
         ObjectNode spec = pod.putObject("spec")
                 .put("restartPolicy", "Never")
                 .put("activeDeadlineSeconds", Math.max(1, deadline.toSeconds()))
@@ -44,6 +46,18 @@ public record HelperPodSpec(List<? extends JsonNode> claims, boolean isWritable,
         addSecurityContext(spec);
         addContainer(spec, hosts.pauseImage());
         return pod;
+    }
+
+    /** Without {@code --force}, {@code kubectl drain} refuses a node on which a Pod has no controller. The owner must exist. */
+    public static void setController(ObjectNode pod, ResourceKind kind, JsonNode owner) {
+        pod.withObjectProperty("metadata")
+                .putArray("ownerReferences")
+                .addObject()
+                .put("apiVersion", "v1")
+                .put("kind", kind.kind())
+                .put("name", VolumeApi.name(owner))
+                .put("uid", VolumeApi.uid(owner))
+                .put("controller", true);
     }
 
     /** Tells the common service meshes to leave a Pod or a Pod template alone. */

@@ -113,6 +113,10 @@ class TemporaryObjectsTest {
             assertThat(spec.path("affinity").findValuesAsText("key"))
                     .containsExactly("zone", "metadata.name", "metadata.name");
             assertThat(spec.path("affinity").findValues("values").toString()).isEqualTo("[[\"down\"], [\"no-host\"]]");
+            // Source: kubectl, pkg/drain/filters.go, unreplicatedFilter.
+            JsonNode owner = helper.pod().at("/metadata/ownerReferences/0");
+            assertThat(owner.path("controller").asBoolean()).isTrue();
+            assertThat(owner.path("uid").asText()).isEqualTo(VolumeApi.uid(claims.getFirst()));
             // No volume with a token.
             assertThat(spec.path("volumes")
                             .valueStream()
