@@ -304,10 +304,10 @@ public final class BackupHooks {
             afterwards.push(() -> {
                 freeze.thaw();
                 if (!unfinished.contains(pod.uid())) {
-                    freeze.stopTimers();
+                    freeze.stopGuards();
                 }
             });
-            freeze.startTimers(pre.timeout());
+            afterwards.push(freeze.startGuards(pre.timeout())::close);
         }
 
         /** Runs the post hooks, the last Pod's first. Failures become warnings, because the data that was read is valid. */

@@ -1,7 +1,11 @@
 package dev.jangada.volumes.exec;
 
+import dev.jangada.concurrent.Background;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.filetree.Transfer;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
+import dev.jangada.hosts.HostScript;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -14,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Guards a hook that freezes file systems. A frozen file system blocks every writer, so it must not be one that the node needs, and a timer
+ * Guards a hook that freezes file systems. A frozen file system blocks every writer, so it must not be one that the node needs, and a service
  * on the node thaws it even if Jangada never returns.
  *
  * @param mounts where the frozen volumes are mounted on the node
@@ -23,6 +27,9 @@ record Freeze(ConnectedHost node, List<Mount> mounts) {
 
     /** How long a volume stays frozen at most, in addition to the timeout of the pre hook. */
     static final Duration MAX_FROZEN_TIME = Duration.ofMinutes(10);
+
+    private static final Duration HEARTBEAT_TIMEOUT = Transfer.DEFAULT.heartbeatTimeout();
+    private static final Duration HEARTBEAT_INTERVAL = HEARTBEAT_TIMEOUT.dividedBy(6);
 
     private static final Pattern FREEZE_CALL = Pattern.compile("\\b(?:fsfreeze|xfs_freeze)\\b([^;&|)\\n]*)");
     private static final List<String> NODE_DIRECTORIES = List.of(
@@ -117,21 +124,37 @@ record Freeze(ConnectedHost node, List<Mount> mounts) {
         return new Problem(ExitCode.REFUSED, AnnotationMessage.HOOK_FREEZE_REFUSED, pod.toString());
     }
 
-    /** Starts the timers, in place of those of an earlier run. */
-    void startTimers(Duration hookTimeout) {
+    /** Starts the services that run {@code thaw.sh}, in place of those of an earlier run. They get heartbeats until the result is closed. */
+    Background<Boolean> startGuards(Duration hookTimeout) {
+        stopGuards();
         for (Mount mount : mounts) {
-            stopTimer(mount);
             node.output(
                     "systemd-run",
                     "--quiet",
                     "--collect",
                     "--unit=" + unit(mount),
-                    "--on-active=" + MAX_FROZEN_TIME.plus(hookTimeout).toSeconds(),
-                    "--timer-property=AccuracySec=1s",
                     "--",
-                    "fsfreeze",
-                    "--unfreeze",
-                    mount.path());
+                    "sh",
+                    "-c",
+                    // systemd would expand the variables itself.
+                    HostScript.text(Freeze.class, "thaw.sh").replace("$", "$$"),
+                    "thaw.sh",
+                    mount.path(),
+                    Long.toString(HEARTBEAT_TIMEOUT.toSeconds()),
+                    Long.toString(MAX_FROZEN_TIME.plus(hookTimeout).toSeconds()));
+        }
+        return Background.start(this::sendHeartbeats);
+    }
+
+    private boolean sendHeartbeats() {
+        while (true) {
+            Backoff.sleep(HEARTBEAT_INTERVAL);
+            try {
+                mounts.forEach(mount -> node.run(Command.of("systemctl", "kill", "--signal=SIGWINCH", unit(mount))));
+            } catch (Problem problem) {
+                // If this goes on, the node thaws the volume, and the copy notices the writes.
+                System.getLogger(Freeze.class.getName()).log(System.Logger.Level.DEBUG, "heartbeat", problem);
+            }
         }
     }
 
@@ -143,13 +166,11 @@ record Freeze(ConnectedHost node, List<Mount> mounts) {
         }
     }
 
-    void stopTimers() {
-        mounts.forEach(this::stopTimer);
-    }
-
-    private void stopTimer(Mount mount) {
-        // Fails if there is no such timer.
-        var _ = node.run(Command.of("systemctl", "stop", unit(mount) + ".timer"));
+    void stopGuards() {
+        for (Mount mount : mounts) {
+            // Fails for a unit that does not exist. A run of an earlier release may have left a timer.
+            var _ = node.run(Command.of("systemctl", "stop", unit(mount) + ".timer", unit(mount)));
+        }
     }
 
     private static String unit(Mount mount) {

@@ -424,11 +424,11 @@ class ContainersTest {
 
     /** The hooks only mention fsfreeze, and the node has a stand-in, because a mistake would freeze the disk of the machine that runs the test. */
     @Test
-    void onlyAVolumeOfItsOwnIsFrozenAndATimerThawsIt() {
+    void onlyAVolumeOfItsOwnIsFrozenAndAServiceGuardsIt() {
         var node = lab.cluster().host("node1");
         node.write("/usr/local/sbin/fsfreeze", "#!/bin/sh\necho \"$@\" >>/run/fsfreeze.log\n");
         var _ = node.shell("chmod 755 /usr/local/sbin/fsfreeze");
-        String timers = "systemctl list-units --plain --no-legend 'jangada-thaw-*.timer'";
+        String guards = "systemctl list-units --plain --no-legend 'jangada-thaw-*.service'";
 
         try (var running = hooks(cluster).begin(withHooks(": fsfreeze -f /shared", "", "3m", ""), warnings::add)) {
             assertThat(running.withHooks()).isFalse();
@@ -440,13 +440,16 @@ class ContainersTest {
                         LocalizedMessage.of(AnnotationMessage.HOOK_FREEZE_REFUSED, "exec/app")));
 
         try (var _ = hooks(cluster).begin(withHooks(": fsfreeze -f /own", "", "3m", ""), warnings::add)) {
-            String timer = node.shell(timers).strip();
-            assertThat(timer).contains("waiting");
-            // What the timer does when it elapses.
-            var _ = node.shell("systemctl start --wait " + timer.substring(0, timer.indexOf(".timer")));
+            assertThat(node.shell(guards)).contains("running");
+            // Without heartbeats, it thaws. DrainTest has that with a real file system.
+            node.write("/usr/local/bin/systemctl", "#!/bin/sh\n");
+            var _ = node.shell("""
+                    chmod 755 /usr/local/bin/systemctl
+                    timeout 300 sh -c 'until [ -e /run/fsfreeze.log ]; do sleep 1; done'
+                    rm /usr/local/bin/systemctl""");
         }
         assertThat(log()).containsExactly("pre", "post");
-        assertThat(node.shell(timers)).isBlank();
+        assertThat(node.shell(guards)).isBlank();
         assertThat(node.shell("cat /run/fsfreeze.log").lines())
                 .hasSize(2)
                 .allMatch(line -> line.matches("--unfreeze /.*local-volume/own"));
@@ -455,7 +458,7 @@ class ContainersTest {
         hooks(cluster)
                 .begin(withHooks("sleep 1h; : fsfreeze -f /own", "", "1s", "Continue"), warnings::add)
                 .close();
-        assertThat(node.shell(timers)).contains("waiting");
+        assertThat(node.shell(guards)).contains("running");
     }
 
     @Test
