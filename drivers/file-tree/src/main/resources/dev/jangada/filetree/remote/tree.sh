@@ -68,6 +68,12 @@ attach_for_writing() {
   confine
 }
 
+# The path of an attached device is a mount of the kubelet, which stays busy between the programs that open it.
+hold_device() {
+  [ -b "$path" ] || fail 96
+  exec 8<"$path"
+}
+
 # Runs a command in the directory.
 inside() {
   set -- sh -c 'cd "$0" && exec "$@"' "$volume" "$@"
@@ -260,15 +266,17 @@ case $action in
     blockdev --getsize64 "$path"
     ;;
   device-hashes)
+    hold_device
     be_nice
     sh -c "$hashes" sh "$path" "$2" "$3"
     ;;
   device-ranges)
+    hold_device
     be_nice
     sh -c "$ranges" sh "$path"
     ;;
   device-write)
-    [ -b "$path" ] || fail 96
+    hold_device
     mounted=$(lsblk --noheadings --raw --output MOUNTPOINT "$path") || exit
     [ -z "$mounted" ] || fail 97 "$mounted"
     dd of="$path" bs=1M iflag=fullblock conv=nocreat,notrunc,fsync

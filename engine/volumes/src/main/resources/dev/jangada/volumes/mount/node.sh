@@ -92,7 +92,14 @@ case $1 in
     ;;
   mapped)
     for link in "$2"/volumeDevices/*/"$3"; do
-      [ ! -b "$link" ] || readlink -f -- "$link"
+      [ -b "$link" ] || continue
+      # The kubelet binds the device to a file with the UID of the Pod, and cannot release the disk while that is open.
+      # A name in /dev has no such effect, and can soon be that of another disk.
+      # shellcheck disable=SC2013,SC3013 # The table has no spaces. dash, bash and BusyBox have -ef.
+      for bound in $(cut -d' ' -f5 /proc/self/mountinfo | grep "/volumeDevices/.*/${2##*/}\$"); do
+        [ ! "$bound" -ef "$link" ] || link=$bound
+      done
+      readlink -f -- "$link"
     done
     ;;
 esac
