@@ -23,6 +23,7 @@ import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,9 +108,14 @@ final class PodCopy {
     /** Does a step for each volume. One for which it fails becomes a gap. */
     private void forEach(Consumer<VolumeCopy> step) {
         for (VolumeCopy copy : List.copyOf(copies)) {
+            Instant began = run.clock().instant();
             try {
                 step.accept(copy);
             } catch (RuntimeException failure) {
+                run.stalled()
+                        .failed(
+                                copy.planned().volume().tree(),
+                                Duration.between(began, run.clock().instant()));
                 VolumeName name = copy.planned().name();
                 copies.remove(copy);
                 copy.close();

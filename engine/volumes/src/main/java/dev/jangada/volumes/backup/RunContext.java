@@ -27,6 +27,7 @@ record RunContext(
         VolumeOptions options,
         BackupHooks hooks,
         SnapshotTimeouts snapshotTimeouts,
+        StalledStorage stalled,
         VolumeWriters writers,
         VolumeCatalog catalog,
         Origin origin,

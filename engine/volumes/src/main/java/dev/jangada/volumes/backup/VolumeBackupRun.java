@@ -42,8 +42,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +114,7 @@ public final class VolumeBackupRun {
                     options,
                     hooks,
                     new SnapshotTimeouts(),
+                    new StalledStorage(request.transfer().stallTimeout()),
                     writers,
                     catalog,
                     request.origin(),
@@ -168,11 +171,26 @@ public final class VolumeBackupRun {
                     command.claimsCoveredBy(result.pod())
                             .forEach(claim -> dumped.add(new VolumeName(command.namespace(), claim)));
                 }));
-        Workers.forEach(queues(plan.copies()), run.hosts().parallel(), queue -> {
-            queue.forEach(group -> new PodCopy(run, group, dumped, stored, gaps).run());
+        List<Copy> postponed = copy(
+                plan.copies(), dumped, copy -> run.stalled().has(copy.volume().tree()));
+        var _ = copy(postponed, dumped, _ -> false);
+        return true;
+    }
+
+    /** Returns the volumes that it has left out, because all those of their Pod had to wait. */
+    private List<Copy> copy(List<Copy> copies, Set<VolumeName> dumped, Predicate<Copy> mustWait) {
+        var postponed = new ConcurrentLinkedQueue<Copy>();
+        Workers.forEach(queues(copies), run.hosts().parallel(), queue -> {
+            for (List<Copy> group : queue) {
+                if (group.stream().allMatch(mustWait)) {
+                    postponed.addAll(group);
+                } else {
+                    new PodCopy(run, group, dumped, stored, gaps).run();
+                }
+            }
             nodeOf(queue.getFirst()).ifPresent(run.hosts()::release);
         });
-        return true;
+        return List.copyOf(postponed);
     }
 
     /**

@@ -247,6 +247,9 @@ final class VolumeCopy implements AutoCloseable {
             // Both take time, for which no hook should stop the application.
             var _ = writer();
             mount.path().host().mover().prepare();
+            if (!mount.path().isBlock() && run.stalled().has(planned.volume().tree())) {
+                var _ = openFiles(run.transfer().withStallTimeout(StalledStorage.RESPONSE_TIMEOUT));
+            }
             // Mounting and waiting for the node can take long.
             List<ObjectNode> users = mounts.users(planned.users());
             try (BackupHooks.Running hooks = beginHooks(users)) {
@@ -293,7 +296,8 @@ final class VolumeCopy implements AutoCloseable {
     /** The files that were read, as a pause stages them. */
     Pause.Directory forPause() {
         CapturedTree tree = reading().tree();
-        return new Pause.Directory(openFiles(), writer().asPrevious(tree).settledBefore(), tree.youngBytes());
+        return new Pause.Directory(
+                openFiles(run.transfer()), writer().asPrevious(tree).settledBefore(), tree.youngBytes());
     }
 
     /** Whether the volume in use has a file that was written lately. If that cannot be seen, it counts as changing. */
@@ -306,7 +310,7 @@ final class VolumeCopy implements AutoCloseable {
             if (planned.source().isBlock() || start().users().stream().noneMatch(Pods::isRunning)) {
                 return !start().users().isEmpty();
             }
-            RemoteDirectory directory = openFiles();
+            RemoteDirectory directory = openFiles(run.transfer());
             Duration age = Duration.between(start().time(), run.clock().instant());
             return directory.hasChangedSince(
                     directory.checkedAt().minus(age).minus(run.transfer().settleTime()));
@@ -315,10 +319,10 @@ final class VolumeCopy implements AutoCloseable {
         }
     }
 
-    private RemoteDirectory openFiles() {
+    private RemoteDirectory openFiles(Transfer transfer) {
         VolumePath path = files().path();
         return RemoteDirectory.open(
-                path.location(planned.source(), excluded).directory(path.host().root()), run.transfer());
+                path.location(planned.source(), excluded).directory(path.host().root()), transfer);
     }
 
     private Mount files() {
