@@ -127,12 +127,15 @@ record Freeze(ConnectedHost node, List<Mount> mounts) {
     /** Starts the services that run {@code thaw.sh}, in place of those of an earlier run. They get heartbeats until the result is closed. */
     Background<Boolean> startGuards(Duration hookTimeout) {
         stopGuards();
+        // A Job has its own fsfreeze, but the service needs that of the node.
+        node.output("systemd-run", "--quiet", "--collect", "--", "fsfreeze", "--version");
         for (Mount mount : mounts) {
             node.output(
                     "systemd-run",
                     "--quiet",
                     "--collect",
                     "--unit=" + unit(mount),
+                    "--description=Thaws a volume after a Jangada backup",
                     "--",
                     "sh",
                     "-c",
@@ -152,7 +155,7 @@ record Freeze(ConnectedHost node, List<Mount> mounts) {
             try {
                 mounts.forEach(mount -> node.run(Command.of("systemctl", "kill", "--signal=SIGWINCH", unit(mount))));
             } catch (Problem problem) {
-                // If this goes on, the node thaws the volume, and the copy notices the writes.
+                // If this goes on, the node thaws the volume, and the post hook fails.
                 System.getLogger(Freeze.class.getName()).log(System.Logger.Level.DEBUG, "heartbeat", problem);
             }
         }

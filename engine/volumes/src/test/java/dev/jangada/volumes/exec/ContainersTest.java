@@ -426,7 +426,7 @@ class ContainersTest {
     @Test
     void onlyAVolumeOfItsOwnIsFrozenAndAServiceGuardsIt() {
         var node = lab.cluster().host("node1");
-        node.write("/usr/local/sbin/fsfreeze", "#!/bin/sh\necho \"$@\" >>/run/fsfreeze.log\n");
+        node.write("/usr/local/sbin/fsfreeze", "#!/bin/sh\n[ $1 = --version ] || echo \"$@\" >>/run/fsfreeze.log\n");
         var _ = node.shell("chmod 755 /usr/local/sbin/fsfreeze");
         String guards = "systemctl list-units --plain --no-legend 'jangada-thaw-*.service'";
 
