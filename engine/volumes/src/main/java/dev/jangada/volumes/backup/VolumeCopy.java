@@ -248,6 +248,7 @@ final class VolumeCopy implements AutoCloseable {
             var _ = writer();
             mount.path().host().mover().prepare();
             if (!mount.path().isBlock() && run.stalled().has(planned.volume().tree())) {
+                mount.check().run();
                 var _ = openFiles(run.transfer().withStallTimeout(StalledStorage.RESPONSE_TIMEOUT));
             }
             // Mounting and waiting for the node can take long.
