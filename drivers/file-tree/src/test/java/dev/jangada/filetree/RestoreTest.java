@@ -76,6 +76,21 @@ final class RestoreTest {
                 .isEqualTo(new RestoredTree(6, 33, 5, 28, 6, PathSample.NONE, PathSample.NONE, PathSample.NONE));
     }
 
+    /** Source: the kubelet sets this bit on the directories of a volume with {@code fsGroup}. */
+    @Test
+    void directoriesInheritNoSetgidBit() {
+        String volume = lab.newDirectory("""
+                chmod 2775 .
+                for mode in 0000 0500 0700 0750 0777 1700 2700; do mkdir -p $mode/below; chmod 0$mode $mode; done
+                """);
+        String target = lab.newDirectory("chmod 2775 .");
+
+        RestoredTree restored = lab.backup(volume).restore().toDirectory(lab.at(target), Existing.REFUSE);
+
+        assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(volume));
+        assertThat(restored.inexact()).isEqualTo(PathSample.NONE);
+    }
+
     @Test
     void touchesOnlyTheChosenPaths() {
         String volume = lab.newDirectory(

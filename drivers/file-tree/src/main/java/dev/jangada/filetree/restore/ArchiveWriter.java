@@ -48,6 +48,11 @@ final class ArchiveWriter {
                 addFile(tar, entry);
             } else {
                 tar.add(entry);
+                // tar assumes that a new private directory has its final mode, although it can inherit the setgid bit,
+                // as in a volume with fsGroup. It looks at one that exists.
+                if (entry.isDirectory() && (entry.node().attributes().permissions() & ~0700) == 0) {
+                    tar.add(entry);
+                }
             }
         }
         tar.finish();
