@@ -2,6 +2,7 @@ package dev.jangada.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.S3Gateway;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A user of the packaged program who backs up one namespace through Jobs. Every command is printed with its output. */
+/** A user of the packaged program who backs up one namespace through Jobs, or over SSH. Every command is printed with its output. */
 record JobsWorkstation(VolumeLab lab, String namespace, Path folder, String repository) {
     /** Creates a repository in a directory. */
     static JobsWorkstation withDirectory(VolumeLab lab, String namespace, Path folder) throws IOException {
@@ -72,7 +73,16 @@ record JobsWorkstation(VolumeLab lab, String namespace, Path folder, String repo
     }
 
     void useSsh() throws IOException {
-        configure(", inventory: '" + lab.cluster().inventory() + "'", "transport: ssh");
+        use("ssh", "");
+    }
+
+    /** @param volumes further keys of that section, each with its comma */
+    void use(String transport, String volumes) throws IOException {
+        if (transport.equals("jobs")) {
+            useJobs(volumes, "");
+        } else {
+            configure(", inventory: '" + lab.cluster().inventory() + "'", volumes + "transport: ssh");
+        }
     }
 
     private void configure(String cluster, String volumes) throws IOException {
@@ -136,15 +146,26 @@ record JobsWorkstation(VolumeLab lab, String namespace, Path folder, String repo
 
     /** Takes a complete backup, and returns how many bytes its volumes have added. */
     long backup() throws IOException {
-        CommandResult result = run("backup", "create", "--output=json");
-        assertThat(result.exit()).as(() -> result + lab.diagnosis()).isZero();
-        assertThat(result.stderr()).doesNotContain("passes through the API server");
-        return new JsonMapper()
-                .readTree(result.stdout())
-                .at("/volumes/stored")
+        return storedVolumes()
                 .valueStream()
                 .mapToLong(stored -> stored.get("storedBytes").asLong())
                 .sum();
+    }
+
+    /** Takes a complete backup, and returns its volumes. */
+    JsonNode storedVolumes() throws IOException {
+        CommandResult result = run("backup", "create", "--output=json");
+        assertThat(result.exit()).as(() -> result + lab.diagnosis()).isZero();
+        assertThat(result.stderr()).doesNotContain("passes through the API server");
+        return new JsonMapper().readTree(result.stdout()).at("/volumes/stored");
+    }
+
+    String newestRestore() throws IOException {
+        return new JsonMapper()
+                .readTree(run("restore", "list", "--output=json").orFail())
+                .path("restores")
+                .findValuesAsText("id")
+                .getLast();
     }
 
     String restore() {

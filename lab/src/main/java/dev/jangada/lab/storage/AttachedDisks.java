@@ -38,7 +38,7 @@ public final class AttachedDisks {
         this.server = lab.cluster().host("node1");
     }
 
-    /** Starts Ceph on {@code node1}, and adds so many nodes with their own kernel. */
+    /** Starts Ceph on the control plane node, and adds so many nodes with their own kernel. */
     public static AttachedDisks install(VolumeLab lab, int nodes) {
         var disks = new AttachedDisks(lab);
         SystemdHost server = disks.server;
