@@ -10,7 +10,7 @@ import java.time.Duration;
 record DiskApplication(VolumeLab lab, String namespace) {
     static final String POD = "app-0";
     static final String CLAIM = "data-app-0";
-    static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final Duration NODE_WAIT_TIMEOUT = Duration.ofMinutes(10);
 
     private static final String CHECKSUMS = "sha256sum /disk /data/*.bin 2>/dev/null || :";
 
@@ -111,7 +111,7 @@ record DiskApplication(VolumeLab lab, String namespace) {
         String volume = volume();
         lab.kubectl("delete", "statefulsets,pvc", "--all", "-n", namespace, "--timeout=10m");
         Wait.until(
-                TIMEOUT,
+                NODE_WAIT_TIMEOUT,
                 () -> !lab.cluster().api().answers("/api/v1/persistentvolumes/" + volume),
                 () -> new LabException(lab.diagnosis()));
     }
@@ -130,7 +130,7 @@ record DiskApplication(VolumeLab lab, String namespace) {
     /** Waits until a command succeeds on a node. */
     static void await(LabHost node, String condition) {
         Wait.until(
-                TIMEOUT,
+                NODE_WAIT_TIMEOUT,
                 () -> node.run("sh", "-c", condition + " || { sleep 2; false; }")
                                 .exit()
                         == 0,

@@ -1,8 +1,8 @@
 package dev.jangada.dist;
 
 import static dev.jangada.dist.DiskApplication.CLAIM;
+import static dev.jangada.dist.DiskApplication.NODE_WAIT_TIMEOUT;
 import static dev.jangada.dist.DiskApplication.POD;
-import static dev.jangada.dist.DiskApplication.TIMEOUT;
 import static dev.jangada.dist.DiskApplication.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,7 +81,7 @@ final class NodeOutageTest {
 
         node.boot();
         Wait.until(
-                TIMEOUT,
+                NODE_WAIT_TIMEOUT,
                 () -> ended.podField("/status/containerStatuses/0/restartCount").equals("1"),
                 () -> new LabException(lab.diagnosis()));
         assertThat(ended.checksumsAtStart()).isEqualTo(checksums);

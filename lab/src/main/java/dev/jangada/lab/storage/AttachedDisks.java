@@ -11,7 +11,7 @@ import java.util.List;
  * snapshots, clones and {@code volumeMode: Block}. Ceph, the kernel's RBD client and the sidecars are real. The CSI driver is a stand-in.
  */
 public final class AttachedDisks {
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration DETACH_TIMEOUT = Duration.ofMinutes(10);
     private static final String DRIVER = "fake-rbd";
     private static final String STATE = "/var/lib/" + DRIVER;
     private static final String CREATE_POOL = "ceph osd pool create rbd; timeout 300 rbd pool init rbd";
@@ -71,7 +71,7 @@ public final class AttachedDisks {
     /** Waits until a PV is attached to no node. */
     public void awaitDetached(String volume) {
         Wait.until(
-                TIMEOUT,
+                DETACH_TIMEOUT,
                 () -> !lab.cluster()
                         .api()
                         .get("/apis/storage.k8s.io/v1/volumeattachments")

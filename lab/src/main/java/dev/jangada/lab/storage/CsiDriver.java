@@ -14,7 +14,7 @@ import java.util.List;
  * @param options the last arguments of the driver
  */
 record CsiDriver(VolumeLab lab, String name, List<String> options) {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     /** Creates its classes, and starts what provisions volumes and snapshots on {@code node1}. */
     void startController() {
@@ -23,7 +23,8 @@ record CsiDriver(VolumeLab lab, String name, List<String> options) {
                 "--server-side",
                 "--kustomize",
                 Parts.path("snapshot-crds").toString());
-        lab.kubectl("wait", "crd", "--all", "--for=condition=Established", "--timeout=" + TIMEOUT.toSeconds() + "s");
+        lab.kubectl(
+                "wait", "crd", "--all", "--for=condition=Established", "--timeout=" + START_TIMEOUT.toSeconds() + "s");
         lab.apply("default", VolumeLab.resource(name + ".yaml"));
         startDriver(lab.cluster().host("node1"));
         startSidecar("csi-provisioner");
@@ -46,7 +47,7 @@ record CsiDriver(VolumeLab lab, String name, List<String> options) {
                 "--kubelet-registration-path=" + socket()
                         + " --plugin-registration-path=/var/lib/kubelet/plugins_registry");
         Wait.until(
-                TIMEOUT,
+                START_TIMEOUT,
                 () -> lab.cluster()
                         .api()
                         .get("/apis/storage.k8s.io/v1/csinodes/" + node.name())
