@@ -10,6 +10,7 @@ import dev.jangada.lab.EtcdVersion;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Watch;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -135,9 +136,12 @@ class RestoredClusterTest {
 
     /** The ReplicaSet that the controllers make, or have made, for a Deployment. */
     private static JsonNode replicaSetOf(JsonNode deployment) {
-        ServedObjects.eventually(
-                "a ReplicaSet of " + ServedObjects.name(deployment),
-                () -> ownedBy(deployment).isPresent());
-        return ownedBy(deployment).orElseThrow();
+        // A second request may find it deleted.
+        var found = new ArrayList<JsonNode>();
+        ServedObjects.eventually("a ReplicaSet of " + ServedObjects.name(deployment), () -> {
+            ownedBy(deployment).ifPresent(found::add);
+            return !found.isEmpty();
+        });
+        return found.getFirst();
     }
 }
