@@ -1,7 +1,6 @@
 package dev.jangada.volumes.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.kube.cluster.exec.Container;
@@ -9,6 +8,8 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
+import dev.jangada.volumes.backup.CopyFacts.Activity;
+import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
 import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.exec.DatabaseContainer;
@@ -98,7 +99,7 @@ final class PodCopy {
             // A snapshot that could not be mounted has left a live copy.
             pauseIfNeeded();
             useOwnMethods();
-            Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::judge));
+            Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::verdict));
             forEach(copy -> store(copy, Objects.requireNonNull(verdicts.get(copy))));
         } finally {
             copies.forEach(VolumeCopy::close);
@@ -160,7 +161,7 @@ final class PodCopy {
         boolean areApart = changing.size() > 1 && changing.stream().anyMatch(VolumeCopy::hasSnapshot);
         if (pause.length().isPositive()
                 || pauseObstacle.isPresent()
-                || !(areApart || copies.stream().anyMatch(this::isLive))) {
+                || !(areApart || copies.stream().map(this::facts).anyMatch(CopyFacts::isLive))) {
             return;
         }
         if (run.options().pause().maxPause().isEmpty()) {
@@ -177,7 +178,7 @@ final class PodCopy {
             pause.run(
                             pausable,
                             pausable.stream()
-                                    .filter(copy -> database(copy).isPresent())
+                                    .filter(copy -> facts(copy).database().isPresent())
                                     .toList(),
                             snapshotTime)
                     .forEach(copy -> protectedBy.put(copy, Consistency.PAUSED));
@@ -186,81 +187,47 @@ final class PodCopy {
         }
     }
 
-    private boolean isLive(VolumeCopy copy) {
-        if (protectedBy.containsKey(copy)
-                || copy.hasSnapshot()
-                || copy.reading().isSnapshot()) {
-            return false;
-        }
-        CapturedTree tree = copy.reading().tree();
-        // A database can write through mapped memory, which leaves the times of a recently written file unchanged.
-        return !tree.changed().isEmpty()
-                || (!tree.databaseFiles().isEmpty()
-                        && tree.youngBytes() > 0
-                        && (copy.start().users().stream()
-                                        .anyMatch(pod -> !Pods.node(pod).isEmpty())
-                                || isUsedNow(copy)));
+    private Verdict verdict(VolumeCopy copy) {
+        return Verdict.of(facts(copy), copies.stream().map(this::facts).toList());
     }
 
-    private static boolean isUsedNow(VolumeCopy copy) {
+    private CopyFacts facts(VolumeCopy copy) {
+        boolean isRead = !copy.hasSnapshot();
+        DumpCoverage dump = DumpCoverage.NONE;
+        if (dumped.contains(copy.planned().name())) {
+            dump = isRead && omittedFromDump(copy).isPresent() ? DumpCoverage.SOME : DumpCoverage.ALL;
+        }
+        return new CopyFacts(
+                activity(copy),
+                Optional.ofNullable(protectedBy.get(copy)),
+                isRead ? copy.reading().tree().databaseFiles() : List.of(),
+                isRead ? copy.reading().tree().changedDatabases() : List.of(),
+                copy.planned().databaseByImage(),
+                changing.contains(copy),
+                dump,
+                Database.acceptsLive(copy.planned().claim(), users(copy)));
+    }
+
+    private static Activity activity(VolumeCopy copy) {
+        if (copy.hasSnapshot() || copy.reading().isSnapshot()) {
+            return Activity.SNAPSHOT;
+        }
+        CapturedTree tree = copy.reading().tree();
+        if (!tree.changed().isEmpty()) {
+            return Activity.CHANGED;
+        }
+        return !tree.databaseFiles().isEmpty() && tree.youngBytes() > 0 && isUsed(copy)
+                ? Activity.MAY_HAVE_CHANGED
+                : Activity.UNCHANGED;
+    }
+
+    private static boolean isUsed(VolumeCopy copy) {
         try {
-            return copy.users().stream().anyMatch(Pods::isRunning);
+            return copy.start().users().stream().anyMatch(pod -> !Pods.node(pod).isEmpty())
+                    || copy.users().stream().anyMatch(Pods::isRunning);
         } catch (Problem unknown) {
             return true;
         }
-    }
-
-    private static Optional<DatabaseFile> databaseFile(VolumeCopy copy) {
-        if (copy.hasSnapshot()) {
-            return Optional.empty();
-        }
-        CapturedTree tree = copy.reading().tree();
-        // Prefers a server, so that it is dumped even if another database shares its volume.
-        return tree.changedDatabases().stream()
-                .min(Comparator.comparing(file -> !Database.of(file).hasOwnMethod()))
-                .or(() -> tree.databaseFiles().stream().findFirst());
-    }
-
-    private static Optional<Database> database(VolumeCopy copy) {
-        return databaseFile(copy).map(Database::of).or(copy.planned()::databaseByImage);
-    }
-
-    /** Whether the copy has files of a database that are from different times. */
-    private boolean isTorn(VolumeCopy copy) {
-        if (isSplit(copy)) {
-            return true;
-        }
-        CapturedTree tree = copy.reading().tree();
-        return isLive(copy)
-                && !tree.changed().isEmpty()
-                && (tree.databaseFiles().isEmpty()
-                        ? database(copy).isPresent()
-                        : !tree.changedDatabases().isEmpty());
-    }
-
-    /** Whether its database has its log or more data in another volume, and the two are not from one instant. */
-    private boolean isSplit(VolumeCopy copy) {
-        Optional<DatabaseKind> kind = databaseFile(copy)
-                .map(Database::of)
-                .filter(Database::hasOwnMethod)
-                .map(Database::kind);
-        List<VolumeCopy> parts = copies.stream()
-                .filter(part -> kind.isPresent()
-                        && changing.contains(part)
-                        && databaseFile(part).map(DatabaseFile::kind).equals(kind))
-                .toList();
-        return parts.size() > 1
-                && parts.contains(copy)
-                && !protectedBy.keySet().containsAll(parts)
-                && parts.stream()
-                        .anyMatch(part -> part.reading().isSnapshot() || protectedBy.containsKey(part) || isLive(part));
-    }
-
-    private boolean needsMethod(VolumeCopy copy) {
-        return isTorn(copy)
-                && (!dumped.contains(copy.planned().name())
-                        || omittedFromDump(copy).isPresent())
-                && !Database.acceptsLive(copy.planned().claim(), users(copy));
     }
 
     private static List<KubeObject> users(VolumeCopy copy) {
@@ -275,7 +242,7 @@ final class PodCopy {
     private void useOwnMethods() {
         var tried = new HashSet<Container>();
         for (VolumeCopy copy : copies) {
-            if (run.options().databaseCommands() && needsMethod(copy)) {
+            if (run.options().databaseCommands() && verdict(copy).isUnprotected()) {
                 try {
                     useFirst(servers(copy).stream()
                                     .filter(server -> tried.add(server.container()))
@@ -310,10 +277,10 @@ final class PodCopy {
     }
 
     /** The containers that may run the database of a volume, if Jangada has a method for it. */
-    private static List<DatabaseContainer> servers(VolumeCopy copy) {
+    private List<DatabaseContainer> servers(VolumeCopy copy) {
         KubeObject claim = copy.planned().claim();
         List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
-        return database(copy).filter(database -> database.hasOwnMethod() && writers.size() == 1).stream()
+        return facts(copy).database().filter(database -> database.hasOwnMethod() && writers.size() == 1).stream()
                 .flatMap(database -> {
                     KubeObject pod = KubeObject.of(writers.getFirst());
                     return database.containers(writers.getFirst())
@@ -357,8 +324,8 @@ final class PodCopy {
                             .store(() -> server.dump(run.api().live()))
                             .stored());
             copies.stream()
-                    .filter(copy ->
-                            database(copy).equals(Optional.of(server.database())) && hasOnly(copy, server.database()))
+                    .filter(copy -> facts(copy).database().equals(Optional.of(server.database()))
+                            && hasOnly(copy, server.database()))
                     .filter(copy -> server.mayWrite(copy.planned().claim().name()))
                     .forEach(copy -> dumped.add(copy.planned().name()));
         }
@@ -369,44 +336,41 @@ final class PodCopy {
         return copy.reading().tree().changedDatabases().stream().allMatch(file -> file.kind() == database.kind());
     }
 
-    private Verdict judge(VolumeCopy copy) {
-        Consistency consistency = isLive(copy) || isSplit(copy)
-                ? Consistency.LIVE
-                : protectedBy.getOrDefault(
-                        copy, copy.reading().isSnapshot() ? Consistency.SNAPSHOT : Consistency.UNCHANGED);
-        Optional<Database> database = database(copy);
+    private void warn(VolumeCopy copy, Verdict verdict) {
         KubeObject claim = copy.planned().claim();
         // Without an obstacle, the Pod was paused for its other volumes.
         LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
-        boolean isDumped = dumped.contains(copy.planned().name());
-        if (needsMethod(copy) && isDumped) {
-            if (why.message() != PauseMessage.PAUSE_OFF) {
-                copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+        switch (verdict.risk()) {
+            case NONE -> {}
+            case LIVE_FILES -> {
+                if (!(why.message() instanceof PauseMessage)) {
+                    copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                }
             }
-            copy.warn(LocalizedMessage.of(
-                    AnnotationMessage.DUMP_OMITS_DATABASE,
-                    omittedFromDump(copy).orElseThrow(),
-                    Database.acceptCommand(claim)));
-        } else if (needsMethod(copy)) {
-            LiveDatabase.warnings(
-                            database.orElseThrow(),
-                            claim,
-                            users(copy),
-                            why,
-                            run.options().hooks())
-                    .forEach(copy::warn);
-        } else if (consistency == Consistency.LIVE
-                && !isDumped
-                && !Database.acceptsLive(claim, users(copy))
-                && !(why.message() instanceof PauseMessage)) {
-            copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+            case LIVE_DATABASE ->
+                LiveDatabase.warnings(
+                                verdict.database().orElseThrow(),
+                                claim,
+                                users(copy),
+                                why,
+                                run.options().hooks())
+                        .forEach(copy::warn);
+            case OMITTED_FROM_DUMP -> {
+                if (why.message() != PauseMessage.PAUSE_OFF) {
+                    copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                }
+                copy.warn(LocalizedMessage.of(
+                        AnnotationMessage.DUMP_OMITS_DATABASE,
+                        omittedFromDump(copy).orElseThrow(),
+                        Database.acceptCommand(claim)));
+            }
         }
-        return new Verdict(consistency, pause.length(), database, needsMethod(copy));
     }
 
     private void store(VolumeCopy copy, Verdict verdict) {
         VolumeName name = copy.planned().name();
-        VolumeCopy.Result result = copy.store(verdict);
+        warn(copy, verdict);
+        VolumeCopy.Result result = copy.store(verdict, pause.length());
         stored.put(name, result.stored());
         result.gap().ifPresent(reason -> gaps.put(name, new Missing(name, reason)));
         run.listener().finished(name);

@@ -1,14 +1,67 @@
 package dev.jangada.volumes.backup;
 
+import dev.jangada.volumes.backup.CopyFacts.Activity;
+import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
 import dev.jangada.volumes.exec.Database;
 import dev.jangada.volumes.store.Consistency;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
-/**
- * What a copy of a volume is worth.
- *
- * @param pause how long its Pod was frozen
- * @param isUnprotected whether its database changed during the copy, and nothing makes up for that
- */
-record Verdict(Consistency consistency, Duration pause, Optional<Database> database, boolean isUnprotected) {}
+/** What a copy of a volume is worth. */
+record Verdict(Consistency consistency, Optional<Database> database, Risk risk) {
+
+    /** What the user has to be warned about. */
+    enum Risk {
+        NONE,
+        /** Its files are from different times, but those of no known database. */
+        LIVE_FILES,
+        /** The files of a database are from different times, and it has no dump. */
+        LIVE_DATABASE,
+        /** The same, but another database in the volume has one. */
+        OMITTED_FROM_DUMP
+    }
+
+    /** @param pod all volumes of its Pod, including this one */
+    static Verdict of(CopyFacts copy, List<CopyFacts> pod) {
+        boolean isSplit = copy.busyServers().anyMatch(server -> isSplit(server, pod));
+        if (copy.isLive() || isSplit) {
+            return new Verdict(Consistency.LIVE, copy.database(), riskOfLive(copy, isSplit || isTorn(copy)));
+        }
+        Consistency plain = copy.activity() == Activity.SNAPSHOT ? Consistency.SNAPSHOT : Consistency.UNCHANGED;
+        return new Verdict(copy.protection().orElse(plain), copy.database(), Risk.NONE);
+    }
+
+    /** Whether its database changed during the copy, and nothing makes up for that. */
+    boolean isUnprotected() {
+        return risk == Risk.LIVE_DATABASE || risk == Risk.OMITTED_FROM_DUMP;
+    }
+
+    private static Risk riskOfLive(CopyFacts copy, boolean affectsDatabase) {
+        if (copy.acceptsLive() || copy.dump() == DumpCoverage.ALL) {
+            return Risk.NONE;
+        }
+        if (copy.dump() == DumpCoverage.SOME) {
+            return affectsDatabase ? Risk.OMITTED_FROM_DUMP : Risk.NONE;
+        }
+        return affectsDatabase ? Risk.LIVE_DATABASE : Risk.LIVE_FILES;
+    }
+
+    /** Whether the changed files belong to a database. If only the image shows one, all do. */
+    private static boolean isTorn(CopyFacts copy) {
+        return copy.activity() == Activity.CHANGED
+                && (copy.databaseFiles().isEmpty()
+                        ? copy.databaseByImage().isPresent()
+                        : !copy.changedDatabases().isEmpty());
+    }
+
+    /** Whether a server has its log or more data in a second volume, and the two are not from one instant. */
+    private static boolean isSplit(Database server, List<CopyFacts> pod) {
+        List<CopyFacts> parts = pod.stream()
+                .filter(part -> part.busyServers().anyMatch(server::equals))
+                .toList();
+        boolean areProtected = parts.stream().allMatch(part -> part.protection().isPresent());
+        boolean areUnchanged =
+                parts.stream().allMatch(part -> part.protection().isEmpty() && part.activity() == Activity.UNCHANGED);
+        return parts.size() > 1 && !areProtected && !areUnchanged;
+    }
+}

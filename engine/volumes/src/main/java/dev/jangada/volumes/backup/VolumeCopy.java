@@ -404,8 +404,12 @@ final class VolumeCopy implements AutoCloseable {
         return tree;
     }
 
-    /** Stores the current reading. */
-    Result store(Verdict verdict) {
+    /**
+     * Stores the current reading.
+     *
+     * @param pause how long its Pod was frozen
+     */
+    Result store(Verdict verdict, Duration pause) {
         CapturedTree tree = reading().tree();
         VolumePath path = reading().path();
         Start start = reading().start();
@@ -430,7 +434,7 @@ final class VolumeCopy implements AutoCloseable {
                         run.clock().instant(),
                         tree.files(),
                         tree.bytes(),
-                        verdict.pause(),
+                        pause,
                         verdict.database().map(Database::product),
                         verdict.isUnprotected()),
                 Optional.of(planned.claim()),
