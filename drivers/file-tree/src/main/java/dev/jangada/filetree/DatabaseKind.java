@@ -34,7 +34,7 @@ public enum DatabaseKind {
         this.names = names;
     }
 
-    /** The name of the product. */
+    /** The name of the product. Volume backups store it, so it never changes. */
     public String title() {
         return title;
     }

@@ -13,8 +13,8 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
-import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.LoadableDump;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -80,7 +80,7 @@ public final class LoadDump implements AutoCloseable {
                                             "--from",
                                             volumes.sourceOf(backup).toString())));
             this.container = findContainer(to);
-            loadable.format().check(PodExec.of(target), container);
+            loadable.check(PodExec.of(target), container);
             var _ = loadable.bytes();
         } catch (RuntimeException e) {
             taken.ifPresent(RepositoryLock::close);
@@ -112,7 +112,7 @@ public final class LoadDump implements AutoCloseable {
                 .valueStream()
                 .min(Comparator.comparing((JsonNode each) -> Database.ofImage(Pods.imageName(each))
                                 .filter(found ->
-                                        found.kind() == loadable.format().kind())
+                                        found.kind() == loadable.server().kind())
                                 .isEmpty())
                         .thenComparing(each -> !each.path("name").asText().equals(dump.container())))
                 .orElseThrow();
@@ -130,7 +130,7 @@ public final class LoadDump implements AutoCloseable {
 
     /** The name of the database product. */
     public String product() {
-        return loadable.format().kind().title();
+        return loadable.server().product();
     }
 
     public Container container() {
@@ -149,7 +149,7 @@ public final class LoadDump implements AutoCloseable {
      */
     public void run(Transfer.Progress progress) {
         // A client may have connected while the user read the plan.
-        loadable.format().check(PodExec.of(target), container);
+        loadable.check(PodExec.of(target), container);
         loadable.load(PodExec.of(target), container, progress);
     }
 

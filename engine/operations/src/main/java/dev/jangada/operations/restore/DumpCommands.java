@@ -5,13 +5,10 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.DumpFormat;
-import dev.jangada.volumes.store.StoredDump;
+import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,17 +53,17 @@ public record DumpCommands(CommandHints hints, VolumeStore store, String sourceN
         }
         context.ifPresent(named -> load.addAll(List.of("--to", new SourceName.Live(named).toString())));
         return store.record(backup).dumps().stream()
-                .map(dump -> canLoad(backup, dump)
+                .map(_ -> canLoad(backup)
                         ? new LoadCommand(hints.command(load.toArray(String[]::new)), true)
                         : new LoadCommand(
                                 hints.command("jangada", "volumes", "cat", name, "--from", sourceName), false))
                 .toList();
     }
 
-    private boolean canLoad(VolumeBackup backup, StoredDump dump) {
-        try (InputStream in = DumpFormat.plain(store.content(backup).files().read(dump.file()))) {
-            return DumpFormat.of(in).isPresent();
-        } catch (IOException | Problem unreadable) {
+    private boolean canLoad(VolumeBackup backup) {
+        try {
+            return LoadableDump.of(store, backup).isPresent();
+        } catch (Problem unreadable) {
             // The restore does not need the dump, and "volumes cat" reports the damage.
             return false;
         }

@@ -16,7 +16,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.exec.RestoreHooks;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.restore.NodeVolumes;
@@ -127,7 +127,7 @@ final class SourceData implements VolumeBackups {
                     .filter(backup -> backup.warnings() > 0)
                     .ifPresent(backup -> volumes.store().record(backup).warnings().stream()
                             // The plan says that itself, and advice on backups does not help now.
-                            .filter(warning -> !AnnotationMessage.isAboutLiveDatabase(warning)
+                            .filter(warning -> !DatabaseMessage.isAboutLiveDatabase(warning)
                                     && !warning.code().equals(PauseMessage.NOT_PAUSED.code()))
                             .forEach(warning -> notes.add(Reason.quoting(
                                     RestoreMessage.DATA_WARNING,

@@ -11,7 +11,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.write.DirectoryWriter;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.plan.PlanMessage;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
@@ -148,7 +148,7 @@ class VolumeCheckTest {
                             Remark.of(LocalizedMessage.of(PlanMessage.EXCLUDED_BY_SETTINGS))),
                     new VolumeRun.Missing(
                             new VolumeName("shop", "db.statefulset"),
-                            Remark.of(LocalizedMessage.of(AnnotationMessage.DUMP_NOT_ALLOWED, "shop/db-0"))));
+                            Remark.of(LocalizedMessage.of(DatabaseMessage.DUMP_NOT_ALLOWED, "shop/db-0"))));
             var _ = new VolumeStore(stored.repository())
                     .runs()
                     .add(new VolumeRun(

@@ -1,7 +1,7 @@
 package dev.jangada.volumes.backup;
 
 import dev.jangada.filetree.DatabaseFile;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.store.Consistency;
 import java.util.Comparator;
 import java.util.List;

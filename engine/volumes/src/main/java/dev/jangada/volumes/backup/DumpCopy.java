@@ -4,7 +4,7 @@ import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.TreeCapture;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
-import dev.jangada.volumes.exec.DumpStream;
+import dev.jangada.volumes.database.DumpStream;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;

@@ -1,19 +1,24 @@
 package dev.jangada.volumes.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.volumes.backup.CopyFacts.Activity;
 import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
-import dev.jangada.volumes.exec.AnnotationMessage;
-import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.DatabaseContainer;
-import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.DatabaseContainer;
+import dev.jangada.volumes.database.DatabaseDump;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.DumpedServer;
+import dev.jangada.volumes.database.LiveCopies;
+import dev.jangada.volumes.database.Postgresql;
+import dev.jangada.volumes.database.Sqlite;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.pause.PauseRules;
@@ -205,7 +210,7 @@ final class PodCopy {
                 copy.planned().databaseByImage(),
                 changing.contains(copy),
                 dump,
-                Database.acceptsLive(copy.planned().claim(), users(copy)));
+                LiveCopies.areAccepted(copy.planned().claim(), users(copy)));
     }
 
     private static Activity activity(VolumeCopy copy) {
@@ -236,7 +241,7 @@ final class PodCopy {
 
     private static Optional<String> omittedFromDump(VolumeCopy copy) {
         CapturedTree tree = copy.reading().tree();
-        return Database.omittedFromDump(tree.databaseFiles(), tree.changedDatabases(), users(copy));
+        return Sqlite.omittedFromDump(tree.databaseFiles(), tree.changedDatabases(), users(copy));
     }
 
     private void useOwnMethods() {
@@ -280,35 +285,36 @@ final class PodCopy {
     private List<DatabaseContainer> servers(VolumeCopy copy) {
         KubeObject claim = copy.planned().claim();
         List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
-        return facts(copy).database().filter(database -> database.hasOwnMethod() && writers.size() == 1).stream()
-                .flatMap(database -> {
-                    KubeObject pod = KubeObject.of(writers.getFirst());
-                    return database.containers(writers.getFirst())
-                            .filter(container -> Pods.mayWrite(writers.getFirst(), container, claim.name()))
-                            .map(container -> new DatabaseContainer(
-                                    database,
-                                    pod,
-                                    new Container(
-                                            pod.namespace(),
-                                            pod.name(),
-                                            container.path("name").asText())));
-                })
+        if (writers.size() != 1 || !(facts(copy).database().orElse(null) instanceof DatabaseServer database)) {
+            return List.of();
+        }
+        KubeObject pod = KubeObject.of(writers.getFirst());
+        return database.containers(writers.getFirst())
+                .filter(container -> Pods.mayWrite(writers.getFirst(), container, claim.name()))
+                .map(container -> new Container(
+                        pod.namespace(), pod.name(), container.path("name").asText()))
+                .map(container -> new DatabaseContainer(database, pod, container))
                 .toList();
     }
 
     private void useMethod(DatabaseContainer server) {
-        if (server.database().kind() == DatabaseKind.POSTGRESQL) {
-            new PostgresCopy(
-                            run,
-                            server,
-                            copies.stream()
-                                    .collect(Collectors.toMap(
-                                            copy -> copy.planned().name().name(), copy -> copy)))
-                    .read().stream()
-                            .filter(copy -> hasOnly(copy, server.database()))
-                            .forEach(copy -> protectedBy.put(copy, Consistency.BACKUP_MODE));
-            return;
+        switch (server.database()) {
+            case Postgresql _ -> useBackupMode(server);
+            case DumpedServer database -> dump(database, server);
         }
+    }
+
+    private void useBackupMode(DatabaseContainer server) {
+        Map<String, VolumeCopy> byClaim = copies.stream()
+                .collect(Collectors.toMap(copy -> copy.planned().name().name(), copy -> copy));
+        for (VolumeCopy copy : new PostgresCopy(run, server, byClaim).read()) {
+            if (hasOnly(copy, server.database())) {
+                protectedBy.put(copy, Consistency.BACKUP_MODE);
+            }
+        }
+    }
+
+    private void dump(DumpedServer database, DatabaseContainer server) {
         var name = new VolumeName(server.pod().namespace(), server.dumpName());
         // The user's own command may have this name, and its failure must stay visible.
         if (!stored.containsKey(name)
@@ -316,16 +322,11 @@ final class PodCopy {
                 && !(run.options().hooks() && DatabaseDump.isIn(server.pod()))) {
             stored.put(
                     name,
-                    new DumpCopy(
-                                    run,
-                                    name,
-                                    server.fileName(),
-                                    Optional.of(server.database().product()))
-                            .store(() -> server.dump(run.api().live()))
+                    new DumpCopy(run, name, database.dumpFileName(), Optional.of(database.product()))
+                            .store(() -> database.dump(PodExec.of(run.api().live()), server.container()))
                             .stored());
             copies.stream()
-                    .filter(copy -> facts(copy).database().equals(Optional.of(server.database()))
-                            && hasOnly(copy, server.database()))
+                    .filter(copy -> facts(copy).database().equals(Optional.of(database)) && hasOnly(copy, database))
                     .filter(copy -> server.mayWrite(copy.planned().claim().name()))
                     .forEach(copy -> dumped.add(copy.planned().name()));
         }
@@ -360,9 +361,9 @@ final class PodCopy {
                     copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
                 }
                 copy.warn(LocalizedMessage.of(
-                        AnnotationMessage.DUMP_OMITS_DATABASE,
+                        DatabaseMessage.DUMP_OMITS_DATABASE,
                         omittedFromDump(copy).orElseThrow(),
-                        Database.acceptCommand(claim)));
+                        LiveCopies.acceptCommand(claim)));
             }
         }
     }

@@ -5,9 +5,9 @@ import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
-import dev.jangada.volumes.exec.DatabaseContainer;
-import dev.jangada.volumes.exec.PostgresBackupMode;
+import dev.jangada.volumes.database.DatabaseContainer;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.PostgresBackupMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +72,7 @@ record PostgresCopy(RunContext run, DatabaseContainer server, Map<String, Volume
         if (!volumeOf(directory).has(path)) {
             throw new Problem(
                     ExitCode.FAILED,
-                    AnnotationMessage.BACKUP_MODE_OUTSIDE,
+                    DatabaseMessage.BACKUP_MODE_OUTSIDE,
                     server.container().podName(),
                     CommandResult.printable(path));
         }

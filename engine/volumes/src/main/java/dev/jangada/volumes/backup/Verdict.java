@@ -2,7 +2,7 @@ package dev.jangada.volumes.backup;
 
 import dev.jangada.volumes.backup.CopyFacts.Activity;
 import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.store.Consistency;
 import java.util.List;
 import java.util.Optional;

@@ -12,10 +12,13 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseScript;
+import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.LoadableDump;
+import dev.jangada.volumes.database.Refusal;
+import dev.jangada.volumes.database.Sqlite;
 import dev.jangada.volumes.exec.CommandLine;
-import dev.jangada.volumes.exec.DatabaseContainer;
-import dev.jangada.volumes.exec.DumpFormat;
 import dev.jangada.volumes.mount.VolumeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +30,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Waits for the application in a drill's Pod, and checks its data. Throws as {@link DrillPod} does. */
@@ -35,19 +37,12 @@ final class DataCheck {
 
     private static final String COMMAND_ANNOTATION = "jangada.dev/drill-check";
 
-    /** The exit codes of {@code database.sh} if it could not log in, and if the server has other files than the restored ones. */
-    private static final int NO_LOGIN = 90;
-
-    private static final int OTHER_DATABASE = 91;
-
     /** The container lacks a program, or the command was killed. */
     private static final Set<Integer> NOT_EXECUTED = Set.of(126, 127, 137, 143);
 
-    private static final Pattern LASTING_REFUSAL = Pattern.compile(
-            "The container has no|authentication failed|no password supplied|does not exist|no pg_hba|superuser: f|Access denied|Unauthorized",
-            Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern RECOVERING = Pattern.compile("starting up|not yet accepting|recovery mode");
+    private static final List<String> IS_INITIALIZING = List.of("sh", "-c", "grep -qa entrypoint /proc/1/cmdline");
+    private static final List<String> IS_LISTENING =
+            List.of("sh", "-c", "grep -qs ' 0A ' /proc/net/tcp /proc/net/tcp6 || grep -q ' 00010000 ' /proc/net/unix");
 
     /** How long a login is still tried after the probes have passed, or without probes, after the server has begun to listen. */
     private static final Duration LOGIN_PATIENCE = Duration.ofSeconds(30);
@@ -89,18 +84,16 @@ final class DataCheck {
 
     /** Checks the application that has started on restored files. */
     void ofFiles(List<StoredDatabase> databases) {
-        List<DatabaseKind> servers = databases.stream()
-                .map(StoredDatabase::kind)
-                .filter(kind -> kind != DatabaseKind.SQLITE)
-                .distinct()
+        List<DatabaseServer> servers = DatabaseServer.all()
+                .filter(server -> databases.stream().anyMatch(database -> database.kind() == server.kind()))
                 .toList();
         if (servers.isEmpty()) {
             awaitReady();
         }
-        for (DatabaseKind server : servers) {
-            JsonNode container = workload.containerOf(server);
+        for (DatabaseServer server : servers) {
+            JsonNode container = workload.containerOf(server.kind());
             List<StoredDatabase> stored = databases.stream()
-                    .filter(database -> database.kind() == server)
+                    .filter(database -> database.kind() == server.kind())
                     .toList();
             checkServer(
                     server,
@@ -140,21 +133,21 @@ final class DataCheck {
     }
 
     /** Loads a dump into the server that has started on empty volumes, and checks it. */
-    void ofDump(DumpFormat format, Consumer<Container> load) {
-        Container container = pod.databaseContainer(format.kind());
+    void ofDump(LoadableDump dump, Consumer<Container> load) {
+        Container container = pod.databaseContainer(dump.server().kind());
         // While an entry point initializes the directory, a temporary server accepts logins.
         Backoff.Pauses pauses = DrillPod.pauses(startLimit);
         while (!pod.isRunning()
                 || (pauses.elapsed().compareTo(ENTRY_POINT_PATIENCE) < 0
-                        && run(container, "is-initializing").exit() == 0)
-                || !acceptsDump(format, container, pauses)) {
+                        && run(container, IS_INITIALIZING).exit() == 0)
+                || !acceptsDump(dump, container, pauses)) {
             sleep(pauses, ExitCode.FAILED);
         }
         try {
             load.accept(container);
         } catch (Problem problem) {
             // The server's own error is a finding; a lost connection is not.
-            if (!problem.is(AnnotationMessage.LOAD_FAILED) || problem.getCause() != null) {
+            if (!problem.is(DatabaseMessage.LOAD_FAILED) || problem.getCause() != null) {
                 throw problem;
             }
             // The error may quote rows.
@@ -162,20 +155,18 @@ final class DataCheck {
             throw new Problem(
                     ExitCode.CORRUPT,
                     WorkloadMessage.DUMP_REFUSED,
-                    format.kind().title());
+                    dump.server().product());
         }
-        checkServer(format.kind(), List.of());
+        checkServer(dump.server(), List.of());
         runUserCommand();
     }
 
-    private boolean acceptsDump(DumpFormat format, Container container, Backoff.Pauses pauses) {
+    private boolean acceptsDump(LoadableDump dump, Container container, Backoff.Pauses pauses) {
         try {
-            format.check(exec, container);
+            dump.check(exec, container);
         } catch (Problem refusal) {
             if (pauses.isOver()
-                    || LASTING_REFUSAL
-                            .matcher(String.valueOf(refusal.getMessage()))
-                            .find()) {
+                    || Refusal.of(refusal).filter(Refusal::isLasting).isPresent()) {
                 throw refusal;
             }
             return false;
@@ -198,33 +189,32 @@ final class DataCheck {
     }
 
     /** The login decides whether a database is ready, because its probe may wait for other replicas. */
-    private void checkServer(DatabaseKind kind, List<String> expected) {
-        Container container = pod.databaseContainer(kind);
-        String action = kind == DatabaseKind.POSTGRESQL
-                ? "postgres-drill"
-                : kind == DatabaseKind.MYSQL ? "mysql-drill" : "mongo-drill";
+    private void checkServer(DatabaseServer server, List<String> expected) {
+        Container container = pod.databaseContainer(server.kind());
+        List<String> command = server.script()
+                .command(Stream.concat(Stream.of("drill"), expected.stream()).toArray(String[]::new));
         Backoff.Pauses pauses = DrillPod.pauses(startLimit);
         Duration probedAt = startLimit;
         while (true) {
             if (pod.isRunning()) {
-                Output output = run(
-                        container,
-                        Stream.concat(Stream.of(action), expected.stream()).toArray(String[]::new));
-                if (output.exit() != NO_LOGIN && !NOT_EXECUTED.contains(output.exit())) {
-                    judge(kind.title(), output, true);
+                Output output = run(container, command);
+                Optional<Refusal> refusal = Refusal.of(output.result);
+                if (refusal.isEmpty() && !NOT_EXECUTED.contains(output.exit())) {
+                    judge(server.product(), output, true);
                     return;
                 }
-                if (!RECOVERING.matcher(output.result.errors()).find()
+                if (!refusal.equals(Optional.of(Refusal.SERVER_RECOVERING))
                         && (pod.hasProbes()
                                 ? pod.isReady(node)
-                                : run(container, "is-listening").exit() == 0)) {
+                                : run(container, IS_LISTENING).exit() == 0)) {
                     probedAt = Collections.min(List.of(probedAt, pauses.elapsed()));
                 }
-                if (output.exit() != NO_LOGIN
-                        || LASTING_REFUSAL.matcher(output.result.errors()).find()
+                if (refusal.isEmpty()
+                        || refusal.get().isLasting()
                         || pauses.elapsed().compareTo(probedAt.plus(LOGIN_PATIENCE)) > 0) {
                     awaitReady();
-                    statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, kind.title(), output.result.errors());
+                    statements.unknown(
+                            WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result));
                     return;
                 }
             }
@@ -238,9 +228,9 @@ final class DataCheck {
         for (JsonNode container : workload.mainContainers()) {
             Optional<String> path = workload.pathIn(container, database.claim(), database.path());
             if (path.isPresent()) {
-                Output output = run(pod.container(container), "sqlite-drill", path.get());
-                if (output.exit() == NO_LOGIN || NOT_EXECUTED.contains(output.exit())) {
-                    statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, title, output.result.errors());
+                Output output = run(pod.container(container), Sqlite.DRILL_SCRIPT.command("drill", path.get()));
+                if (Refusal.of(output.result).isPresent() || NOT_EXECUTED.contains(output.exit())) {
+                    statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, title, Refusal.reason(output.result));
                 } else {
                     judge(title, output, false);
                 }
@@ -251,7 +241,7 @@ final class DataCheck {
 
     /** The script prints the number of rows of each table on a line, and the name of the database's own check after "check". */
     private void judge(String title, Output output, boolean needsRows) {
-        if (output.exit() == OTHER_DATABASE) {
+        if (output.exit() == DatabaseScript.OTHER_DATABASE) {
             throw new Problem(ExitCode.CORRUPT, WorkloadMessage.OTHER_DATABASE, title);
         }
         if (output.exit() != 0) {
@@ -298,10 +288,6 @@ final class DataCheck {
         } else {
             statements.detail(LocalizedMessage.of(WorkloadMessage.COMMAND_PASSED, COMMAND_ANNOTATION));
         }
-    }
-
-    private Output run(Container container, String... action) {
-        return run(container, DatabaseContainer.command(action));
     }
 
     /** The time limit of the drill ends a command that hangs. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.Json;
-import dev.jangada.volumes.exec.DatabaseContainer;
+import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.mount.HelperPodSpec;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
@@ -163,7 +163,9 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
     private ObjectNode postgresContainer(String directory) {
         ObjectNode container =
                 container(workload.containerOf(DatabaseKind.POSTGRESQL)).without("args");
-        DatabaseContainer.command("postgres-start", directory)
+        new Postgresql()
+                .script()
+                .command("start", directory)
                 .forEach(word -> container.withArrayProperty("args").add(word.replace("$", "$$")));
         container.set("command", container.remove("args"));
         container

@@ -118,13 +118,7 @@ final class Statements {
 
     private void add(DrillRecord.State state, Message message, List<LocalizedMessage> sentences) {
         List<Remark> texts = sentences.stream()
-                .map(sentence -> state == DrillRecord.State.PASSED
-                        ? sentence
-                        : LocalizedMessage.of(
-                                sentence.message(),
-                                sentence.arguments().stream()
-                                        .map(this::withoutSecrets)
-                                        .toArray()))
+                .map(sentence -> state == DrillRecord.State.PASSED ? sentence : withoutSecrets(sentence))
                 .map(Remark::of)
                 .toList();
         Function<Function<Remark, String>, String> join =
@@ -135,10 +129,19 @@ final class Statements {
                 new Remark(message.code(), join.apply(Remark::english), join.apply(Remark::portuguese))));
     }
 
-    private @Nullable Object withoutSecrets(@Nullable Object argument) {
-        return argument instanceof String text
-                ? secrets.stream().reduce(text, (rest, secret) -> rest.replace(secret, "***"))
-                : argument;
+    private LocalizedMessage withoutSecrets(LocalizedMessage sentence) {
+        return LocalizedMessage.of(
+                sentence.message(),
+                sentence.arguments().stream().map(this::maskArgument).toArray());
+    }
+
+    private @Nullable Object maskArgument(@Nullable Object argument) {
+        return switch (argument) {
+            case String text -> secrets.stream().reduce(text, (rest, secret) -> rest.replace(secret, "***"));
+            case LocalizedMessage reason -> withoutSecrets(reason);
+            case Problem cause -> withoutSecrets(cause.localized());
+            case null, default -> argument;
+        };
     }
 
     WorkloadDrill.Result result(boolean isOutOfTime) {

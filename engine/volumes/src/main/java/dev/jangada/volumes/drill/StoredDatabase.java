@@ -4,13 +4,12 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -95,18 +94,17 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
         Predicate<String> has = name -> files.find(directory + "/" + name)
                 .filter(node -> node.type() == NodeType.FILE)
                 .isPresent();
-        if (has.test("PG_VERSION") && has.test("global/pg_control")) {
-            // Source: ControlFileData in PostgreSQL's pg_control.h. It has the byte order of the machine.
-            byte[] first = Arrays.copyOf(head(files, directory + "/global/pg_control", Long.BYTES), Long.BYTES);
-            long identity =
-                    ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong();
-            return Optional.of(new StoredDatabase(DatabaseKind.POSTGRESQL, claim, directory, Long.toString(identity)));
+        for (DatabaseServer server : DatabaseServer.all().toList()) {
+            if (server.dataDirectoryFiles().stream().allMatch(has)) {
+                try {
+                    return Optional.of(
+                            new StoredDatabase(server.kind(), claim, directory, server.identity(files, directory)));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
         }
-        if (has.test("ibdata1")) {
-            return Optional.of(new StoredDatabase(DatabaseKind.MYSQL, claim, directory, ""));
-        }
-        return Optional.of(new StoredDatabase(DatabaseKind.MONGODB, claim, directory, ""))
-                .filter(_ -> has.test("WiredTiger"));
+        return Optional.empty();
     }
 
     private static byte[] head(StoredTree files, String path, int bytes) {

@@ -3,7 +3,6 @@ package dev.jangada.volumes.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.files.UserText;
-import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.cluster.storage.PodTemplates;
@@ -12,7 +11,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.NeededStatus;
 import dev.jangada.problem.OnOff;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -157,7 +156,7 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
 
     /** The main container that most likely runs a database. */
     JsonNode containerOf(DatabaseKind kind) {
-        return Database.of(new DatabaseFile(kind, ""))
+        return Database.of(kind)
                 .containers(pod)
                 .filter(mainContainers()::contains)
                 .findFirst()

@@ -11,8 +11,8 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.LoadableDump;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
@@ -207,7 +207,7 @@ public final class WorkloadDrill {
             long begun = System.nanoTime();
             copy.create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
             var took = new AtomicReference<>(Duration.ZERO);
-            copy.start(MIN_START_LIMIT).ofDump(dump.format(), container -> {
+            copy.start(MIN_START_LIMIT).ofDump(dump, container -> {
                 dump.load(PodExec.of(api.live()), container, (_, _) -> {});
                 took.set(Duration.ofNanos(System.nanoTime() - begun));
             });

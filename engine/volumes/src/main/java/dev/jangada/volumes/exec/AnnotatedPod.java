@@ -19,28 +19,28 @@ import java.util.stream.Stream;
  *
  * @param tree the Pod, or the Pod template of a workload
  */
-record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
+public record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
 
     /** Reads a Pod, or the template of a workload. */
-    static AnnotatedPod of(KubeObject object) {
+    public static AnnotatedPod of(KubeObject object) {
         JsonNode tree = object.tree();
         JsonNode template = tree.at("/spec/template");
         return new AnnotatedPod(object.namespace(), object.name(), object.uid(), template.isObject() ? template : tree);
     }
 
     /** A core kind, which every cluster has. */
-    static ResourceKind kind(LiveSource cluster, String kind) {
+    public static ResourceKind kind(LiveSource cluster, String kind) {
         return cluster.kinds().find(new GroupKind("", kind)).orElseThrow();
     }
 
     /** The value without surrounding white space and with Unix line endings; empty if there is none. */
-    String annotation(String key) {
+    public String annotation(String key) {
         String value = tree.at("/metadata/annotations").path(key).asText();
         return UserText.trimmed(value.replace("\uFEFF", "").replace("\r\n", "\n"));
     }
 
     /** The container that an annotation specifies, or else the first one. */
-    Container container(String key) {
+    public Container container(String key) {
         List<String> names =
                 containers().map(each -> each.path("name").asText()).toList();
         String wanted = annotation(key);
@@ -55,9 +55,9 @@ record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
      *
      * @param claim empty for a volume that is not a PVC
      */
-    record VolumeMount(String container, String path, String subPath, Optional<String> claim) {}
+    public record VolumeMount(String container, String path, String subPath, Optional<String> claim) {}
 
-    Stream<VolumeMount> mounts() {
+    public Stream<VolumeMount> mounts() {
         return containers()
                 .flatMap(container -> container
                         .path("volumeMounts")
@@ -93,7 +93,7 @@ record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
         return tree.path("metadata").hasNonNull("deletionTimestamp");
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         return isRunning()
                 && !isTerminating()
                 && tree.at("/status/conditions")
@@ -112,7 +112,7 @@ record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
     }
 
     /** The names of the Pod's PVCs. */
-    List<String> claims() {
+    public List<String> claims() {
         return tree.at("/spec/volumes")
                 .valueStream()
                 .flatMap(volume -> claim(volume).stream())
@@ -128,7 +128,7 @@ record AnnotatedPod(String namespace, String name, String uid, JsonNode tree) {
     }
 
     /** The error for an invalid annotation. It omits the value, because commands can contain passwords. */
-    Problem invalid(String key, AnnotationMessage message, String detail) {
+    public Problem invalid(String key, AnnotationMessage message, String detail) {
         return new Problem(ExitCode.USAGE, message, toString(), key, detail);
     }
 

@@ -43,7 +43,7 @@ public final class CommandLine {
      * K8up's form: words with spaces between them. A quote counts only at the start of a word, and extends to the next closing quote; there
      * are no escapes. A JSON array is accepted too.
      */
-    static Optional<List<String>> ofDump(String value) {
+    public static Optional<List<String>> ofDump(String value) {
         if (value.startsWith("[")) {
             return ofHook(value);
         }

@@ -86,7 +86,10 @@ record Hook(String annotation, Container container, List<String> command, Durati
         return result.succeeded()
                 ? Optional.empty()
                 : Optional.of(LocalizedMessage.of(
-                        AnnotationMessage.HOOK_FAILED, container.podName(), annotation, reason(result)));
+                        AnnotationMessage.HOOK_FAILED,
+                        container.podName(),
+                        annotation,
+                        AnnotationMessage.reason(result)));
     }
 
     /** Like {@link #run}, with every failure as the result. */
@@ -104,18 +107,5 @@ record Hook(String annotation, Container container, List<String> command, Durati
             return Optional.of(
                     LocalizedMessage.of(AnnotationMessage.HOOK_FAILED, container.podName(), annotation, unknown));
         }
-    }
-
-    /** Why a command failed, as a sentence. */
-    static LocalizedMessage reason(ExecResult result) {
-        if (result.exit().isEmpty()) {
-            return LocalizedMessage.of(AnnotationMessage.COMMAND_WITHOUT_EXIT_CODE, result.errors());
-        }
-        return LocalizedMessage.of(
-                result.errors().isEmpty()
-                        ? AnnotationMessage.COMMAND_EXITED
-                        : AnnotationMessage.COMMAND_EXITED_WITH_ERRORS,
-                result.exit().getAsInt(),
-                result.errors());
     }
 }

@@ -47,7 +47,7 @@ public final class MarkedOutput extends InputStream {
     }
 
     /** The command line that runs a command and then prints the marker with a random token. */
-    static List<String> wrap(List<String> command, String token) {
+    public static List<String> wrap(List<String> command, String token) {
         var wrapped = new ArrayList<>(List.of("sh", "-c", WRAPPER_SCRIPT, token));
         wrapped.addAll(command);
         return wrapped;

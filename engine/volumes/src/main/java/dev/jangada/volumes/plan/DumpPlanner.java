@@ -4,7 +4,7 @@ import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Remark;
-import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.database.DatabaseDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
 import dev.jangada.volumes.plan.Workloads.Annotated;

@@ -2,9 +2,10 @@ package dev.jangada.volumes.plan;
 
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.volumes.exec.AnnotationMessage;
-import dev.jangada.volumes.exec.Database;
-import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.DatabaseDump;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.pause.PauseMessage;
 import java.util.List;
 
@@ -27,11 +28,11 @@ public final class LiveDatabase {
         if (pauseObstacle.message() != PauseMessage.PAUSE_OFF) {
             return List.of(
                     LocalizedMessage.of(PauseMessage.NOT_PAUSED, pauseObstacle),
-                    database.copiedLive(claim, users, hasHooks));
+                    LiveCopies.warning(database, claim, users, hasHooks));
         }
         return List.of(
                 users.stream().anyMatch(DatabaseDump::isIn)
-                        ? database.copiedLive(claim, users, hasHooks)
-                        : LocalizedMessage.of(AnnotationMessage.DATABASE_NOT_PAUSED));
+                        ? LiveCopies.warning(database, claim, users, hasHooks)
+                        : LocalizedMessage.of(DatabaseMessage.DATABASE_NOT_PAUSED));
     }
 }

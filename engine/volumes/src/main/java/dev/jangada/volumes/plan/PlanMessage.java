@@ -2,6 +2,7 @@ package dev.jangada.volumes.plan;
 
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Remark;
+import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.exec.AnnotationMessage;
 import java.util.stream.Stream;
 
@@ -42,7 +43,7 @@ public enum PlanMessage implements Message {
     public static boolean isSkippedDump(Remark reason) {
         return Stream.of(
                         DUMP_WITHOUT_POD,
-                        AnnotationMessage.DUMP_NOT_ALLOWED,
+                        DatabaseMessage.DUMP_NOT_ALLOWED,
                         AnnotationMessage.ANNOTATION_INVALID_DUMP,
                         AnnotationMessage.ANNOTATION_INVALID_CHOICE,
                         AnnotationMessage.ANNOTATION_UNKNOWN_CONTAINER)

@@ -5,7 +5,7 @@ import dev.jangada.concurrent.Workers;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.mount.DirectoryContent;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.NodeHosts;

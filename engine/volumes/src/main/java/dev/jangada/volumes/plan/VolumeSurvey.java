@@ -1,7 +1,8 @@
 package dev.jangada.volumes.plan;
 
 import dev.jangada.problem.LocalizedMessage;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumeSource;
@@ -52,7 +53,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
     static boolean mayBeLive(VolumePlan plan, Copy copy) {
         return !copy.users().isEmpty()
                 && copy.pauseObstacle().isPresent()
-                && !Database.acceptsLive(copy.claim(), copy.users())
+                && !LiveCopies.areAccepted(copy.claim(), copy.users())
                 && plan.dumps().stream()
                         .filter(dump ->
                                 dump.name().namespace().equals(copy.name().namespace()))

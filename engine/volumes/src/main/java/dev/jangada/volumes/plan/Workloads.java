@@ -5,7 +5,7 @@ import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.Selection;
-import dev.jangada.volumes.exec.DatabaseDump;
+import dev.jangada.volumes.database.DatabaseDump;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;

@@ -6,7 +6,7 @@ import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.volumes.backup.CopyFacts.Activity;
 import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
-import dev.jangada.volumes.exec.Database;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.store.Consistency;
 import java.util.ArrayList;
 import java.util.List;

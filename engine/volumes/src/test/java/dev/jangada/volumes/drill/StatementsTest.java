@@ -7,6 +7,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
+import dev.jangada.volumes.database.DatabaseMessage;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,19 @@ class StatementsTest {
 
         Remark text = statements.result(false).checks().getFirst().text();
         assertThat(List.of(text.english(), text.portuguese())).allMatch(line -> line.endsWith("postgres://app:***@db"));
+    }
+
+    @Test
+    void aRefusalIsWordedInEachLanguageWithoutSecrets() {
+        statements.hide(List.of("marked-secret"));
+        statements.unknown(
+                WorkloadMessage.ROWS_NOT_CHECKED,
+                "MongoDB",
+                LocalizedMessage.of(DatabaseMessage.LOGIN_DENIED, "root:marked-secret"));
+
+        Remark text = statements.result(false).checks().getFirst().text();
+        assertThat(text.english()).contains("denied the login").endsWith("root:***");
+        assertThat(text.portuguese()).contains("recusou o login").endsWith("root:***");
     }
 
     @ParameterizedTest

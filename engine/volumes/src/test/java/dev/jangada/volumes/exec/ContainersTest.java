@@ -31,6 +31,10 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.TrustedWriters;
+import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.DatabaseDump;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DumpStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -249,7 +253,7 @@ class ContainersTest {
             assertThat(dump.warnings(OptionalLong.of(2 * dump.bytes()))).isEmpty();
             assertThat(dump.warnings(OptionalLong.of(2 * dump.bytes() + 1)))
                     .extracting(LocalizedMessage::message)
-                    .containsExactly(AnnotationMessage.DUMP_SHRANK);
+                    .containsExactly(DatabaseMessage.DUMP_SHRANK);
         }
     }
 
@@ -269,23 +273,23 @@ class ContainersTest {
                 dump("sh -c 'echo half; echo denied >&2; exit 3'").start(cluster)) {
             assertThatThrownBy(dump::readAllBytes)
                     .satisfies(hasProblem(
-                            AnnotationMessage.DUMP_FAILED,
+                            DatabaseMessage.DUMP_FAILED,
                             "exec/app",
                             LocalizedMessage.of(AnnotationMessage.COMMAND_EXITED_WITH_ERRORS, 3, "denied")));
         }
         try (DumpStream dump = dump("missing").start(cluster)) {
-            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(AnnotationMessage.DUMP_FAILED));
+            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(DatabaseMessage.DUMP_FAILED));
         }
         try (DumpStream dump = dump("sh -c 'echo half; kill -9 0'").start(cluster)) {
-            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(AnnotationMessage.DUMP_TRUNCATED));
+            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(DatabaseMessage.DUMP_TRUNCATED));
         }
         // Its standard input is empty, and not the one on which the shell waits.
         try (DumpStream dump = dump("cat").start(cluster)) {
-            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(AnnotationMessage.DUMP_EMPTY));
+            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(DatabaseMessage.DUMP_EMPTY));
         }
         try (DumpStream dump = dump("sh -c 'missing | gzip'").start(cluster)) {
             assertThatThrownBy(dump::readAllBytes)
-                    .satisfies(hasProblem(AnnotationMessage.DUMP_EMPTY))
+                    .satisfies(hasProblem(DatabaseMessage.DUMP_EMPTY))
                     .hasMessageContaining("not found");
         }
     }
@@ -296,10 +300,10 @@ class ContainersTest {
         try (DumpStream dump = DumpStream.start(PodExec.of(cluster), container, List.of("/bin/echo", "data"))) {
             assertThat(dump.readAllBytes()).asString().isEqualTo("data\n");
             assertThat(dump.warnings(OptionalLong.empty()))
-                    .containsExactly(LocalizedMessage.of(AnnotationMessage.DUMP_END_NOT_CONFIRMED, "exec/app"));
+                    .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_END_NOT_CONFIRMED, "exec/app"));
         }
         try (DumpStream dump = DumpStream.start(PodExec.of(cluster), container, List.of("/bin/false"))) {
-            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(AnnotationMessage.DUMP_FAILED));
+            assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(DatabaseMessage.DUMP_FAILED));
         }
     }
 

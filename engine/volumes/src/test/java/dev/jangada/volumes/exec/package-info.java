@@ -1,4 +1,4 @@
-/** Tests of hooks and database dumps. */
+/** Tests of hooks and other commands in containers. */
 @NullMarked
 package dev.jangada.volumes.exec;
 

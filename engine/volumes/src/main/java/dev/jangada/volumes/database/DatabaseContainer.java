@@ -1,14 +1,11 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
-import dev.jangada.hosts.HostScript;
-import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.exec.Container;
-import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.KubeObject;
-import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.AnnotatedPod;
+import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,16 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The container in which a database runs, with the programs and the login that Jangada's own commands need. */
-public record DatabaseContainer(Database database, KubeObject pod, Container container) {
-
-    private static final String SCRIPT_TEXT =
-            HostScript.text(DatabaseContainer.class, "database.sh").replaceAll("(?m)^ *#.*\n", "");
-
-    /** The command line for an action of {@code database.sh}. */
-    public static List<String> command(String... arguments) {
-        return Stream.concat(Stream.of("sh", "-c", SCRIPT_TEXT, "database.sh"), Stream.of(arguments))
-                .toList();
-    }
+public record DatabaseContainer(DatabaseServer database, KubeObject pod, Container container) {
 
     /** The name of its dump. The Pods of a StatefulSet or an operator may be shards, and keep their names. */
     public String dumpName() {
@@ -41,23 +29,6 @@ public record DatabaseContainer(Database database, KubeObject pod, Container con
         return Pods.containers(tree)
                 .anyMatch(each ->
                         each.path("name").asText().equals(container.name()) && Pods.mayWrite(tree, each, claim));
-    }
-
-    /** The name of the dump's file. */
-    public String fileName() {
-        return database.kind() == DatabaseKind.MONGODB ? "dump.archive" : "dump.sql";
-    }
-
-    /**
-     * Starts the built-in dump of MySQL, MariaDB or MongoDB.
-     *
-     * @throws Problem if it cannot be started
-     */
-    public DumpStream dump(LiveSource cluster) {
-        return DumpStream.start(
-                PodExec.of(cluster),
-                container,
-                command(database.kind() == DatabaseKind.MONGODB ? "mongo-dump" : "mysql-dump"));
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.ExitCode;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
@@ -24,21 +25,23 @@ final class DumpContent {
     private static final Pattern COMPRESSED_NOTHING = Pattern.compile(
             "425a68..177245385090.{8}|fd377a585a00.{52}|28b52ffd.{4}010000(.{8})?|04224d18.{6}0{8}(.{8})?");
 
-    /** What {@code database.sh} prints if the server cannot give a dump of one instant. */
+    /** What {@code common.sh} prints if the server cannot give a dump of one instant. */
     private static final String SPANS_TIME = "jangada: not from one instant";
 
     /** How sqlite3 ends a dump of a locked or damaged database. Some versions exit with 0 then. */
     private static final String ROLLED_BACK = "\nROLLBACK; -- due to errors\n";
 
     private final String pod;
+    private final Function<ExecResult, LocalizedMessage> reason;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
     private final MysqlPacketSize packet = new MysqlPacketSize();
     private String tail = "";
     private long bytes;
     private String errors = "";
 
-    DumpContent(String pod) {
+    DumpContent(String pod, Function<ExecResult, LocalizedMessage> reason) {
         this.pod = pod;
+        this.reason = reason;
     }
 
     void add(byte[] buffer, int offset, int length) {
@@ -61,13 +64,13 @@ final class DumpContent {
      */
     void end(ExecResult result) {
         if (!result.succeeded()) {
-            throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_FAILED, pod, Hook.reason(result));
+            throw new Problem(ExitCode.FAILED, DatabaseMessage.DUMP_FAILED, pod, reason.apply(result));
         }
         if (bytes <= HEAD_BYTES && isEmpty(head.toByteArray())) {
-            throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_EMPTY, pod, Hook.reason(result));
+            throw new Problem(ExitCode.FAILED, DatabaseMessage.DUMP_EMPTY, pod, reason.apply(result));
         }
         if (tail.equals(ROLLED_BACK)) {
-            throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_ROLLED_BACK, pod);
+            throw new Problem(ExitCode.FAILED, DatabaseMessage.DUMP_ROLLED_BACK, pod);
         }
         errors = result.errors();
     }
@@ -91,17 +94,17 @@ final class DumpContent {
     List<LocalizedMessage> warnings(OptionalLong previousBytes) {
         var warnings = new ArrayList<LocalizedMessage>();
         if (errors.contains(SPANS_TIME)) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_SPANS_TIME, pod));
+            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_SPANS_TIME, pod));
         }
-        if (!packet.isLoadable() && DumpFormat.isOfMysql(head.toString(StandardCharsets.ISO_8859_1))) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_ROW_TOO_LARGE, pod));
+        if (!packet.isLoadable() && Mysql.isDump(head.toString(StandardCharsets.ISO_8859_1))) {
+            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_ROW_TOO_LARGE, pod));
         }
         String others = errors.replace(SPANS_TIME, "").strip();
         if (!others.isEmpty()) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, pod, others));
+            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_PRINTED_ERRORS, pod, others));
         }
         if (bytes * 2 < previousBytes.orElse(0)) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));
+            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));
         }
         return warnings;
     }

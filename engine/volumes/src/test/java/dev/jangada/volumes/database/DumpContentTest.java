@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import static dev.jangada.problem.Problems.hasProblem;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DumpContentTest {
     private static DumpContent ended(String hex, String errors) {
-        var content = new DumpContent("shop/db-0");
+        var content = new DumpContent("shop/db-0", AnnotationMessage::reason);
         byte[] output = HexFormat.of().parseHex(hex);
         for (int i = 0; i < output.length; i++) {
             content.add(output, i, 1);
@@ -42,7 +43,7 @@ class DumpContentTest {
         assertThatThrownBy(() -> ended(nothing, "pg_dump: not found"))
                 .as(program)
                 .satisfies(hasProblem(
-                        AnnotationMessage.DUMP_EMPTY,
+                        DatabaseMessage.DUMP_EMPTY,
                         "shop/db-0",
                         LocalizedMessage.of(AnnotationMessage.COMMAND_EXITED_WITH_ERRORS, 0, "pg_dump: not found")));
         assertThat(ended(data, "").warnings(OptionalLong.empty())).isEmpty();
@@ -53,14 +54,14 @@ class DumpContentTest {
         String output = "BEGIN TRANSACTION;\n/**** ERROR: (5) database is locked *****/\nROLLBACK; -- due to errors\n";
 
         assertThatThrownBy(() -> ended(HexFormat.of().formatHex(output.getBytes(StandardCharsets.UTF_8)), ""))
-                .satisfies(hasProblem(AnnotationMessage.DUMP_ROLLED_BACK, "shop/db-0"));
+                .satisfies(hasProblem(DatabaseMessage.DUMP_ROLLED_BACK, "shop/db-0"));
     }
 
     @Test
     void theStandardErrorOfAStoredDumpIsAWarning() {
         assertThat(ended("20".repeat(200) + "31", "permission denied").warnings(OptionalLong.of(201)))
                 .containsExactly(
-                        LocalizedMessage.of(AnnotationMessage.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
+                        LocalizedMessage.of(DatabaseMessage.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
     }
 
     @Test
@@ -77,7 +78,7 @@ class DumpContentTest {
 
     @Test
     void aMysqlRowThatNoServerAcceptsIsAWarning() {
-        var content = new DumpContent("shop/db-0");
+        var content = new DumpContent("shop/db-0", AnnotationMessage::reason);
         byte[] header = "-- MariaDB dump 10.19\nSET NAMES utf8mb4;\n".getBytes(StandardCharsets.UTF_8);
         byte[] mebibyte = "A".repeat(1 << 20).getBytes(StandardCharsets.UTF_8);
         content.add(header, 0, header.length);
@@ -89,12 +90,12 @@ class DumpContentTest {
         content.add(mebibyte, 0, 1);
 
         assertThat(content.warnings(OptionalLong.empty()))
-                .containsExactly(LocalizedMessage.of(AnnotationMessage.DUMP_ROW_TOO_LARGE, "shop/db-0"));
+                .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_ROW_TOO_LARGE, "shop/db-0"));
     }
 
     @Test
     void aBuiltInDumpThatIsNotFromOneInstantIsAWarningOfItsOwn() {
         assertThat(ended("31", "jangada: not from one instant").warnings(OptionalLong.empty()))
-                .containsExactly(LocalizedMessage.of(AnnotationMessage.DUMP_SPANS_TIME, "shop/db-0"));
+                .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_SPANS_TIME, "shop/db-0"));
     }
 }

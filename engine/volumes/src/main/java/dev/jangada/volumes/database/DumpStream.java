@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.ExecResult;
@@ -7,6 +7,8 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.MarkedOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The output of a running dump command. It ends only if the command has succeeded and has written data; otherwise a read throws a {@link
@@ -35,22 +38,33 @@ public final class DumpStream extends InputStream {
     private final DumpContent content;
     private boolean succeeded;
 
-    private DumpStream(ExecSession session, InputStream output, Container container) {
+    private DumpStream(
+            ExecSession session,
+            InputStream output,
+            Container container,
+            Function<ExecResult, LocalizedMessage> reason) {
         this.session = session;
         this.output = output;
         this.container = container;
         this.pod = container.podName();
-        this.content = new DumpContent(pod);
+        this.content = new DumpContent(pod, reason);
     }
 
-    static DumpStream start(PodExec exec, Container container, List<String> command) {
+    /** Starts a command of the user. */
+    public static DumpStream start(PodExec exec, Container container, List<String> command) {
+        return start(exec, container, command, AnnotationMessage::reason);
+    }
+
+    /** @param reason words a failure of the command */
+    static DumpStream start(
+            PodExec exec, Container container, List<String> command, Function<ExecResult, LocalizedMessage> reason) {
         if (!exec.run(container, List.of("sh", "-c", ":"), SHELL_TIMEOUT).succeeded()) {
             ExecSession session = exec.start(container, command, command.getFirst(), false);
-            return new DumpStream(session, session, container);
+            return new DumpStream(session, session, container, reason);
         }
         String token = UUID.randomUUID().toString();
         ExecSession session = exec.start(container, MarkedOutput.wrap(command, token), command.getFirst(), true);
-        return new DumpStream(session, new MarkedOutput(session, token), container);
+        return new DumpStream(session, new MarkedOutput(session, token), container, reason);
     }
 
     /** Where the command runs. */
@@ -76,7 +90,7 @@ public final class DumpStream extends InputStream {
     public List<LocalizedMessage> warnings(OptionalLong previousBytes) {
         var warnings = new ArrayList<>(content.warnings(previousBytes));
         if (!confirmsEnd()) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.DUMP_END_NOT_CONFIRMED, pod));
+            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_END_NOT_CONFIRMED, pod));
         }
         return warnings;
     }
@@ -108,7 +122,7 @@ public final class DumpStream extends InputStream {
     /** Lets the shell exit, and collects the rest of standard error. */
     private ExecResult acknowledge(OptionalInt exit) {
         if (exit.isEmpty()) {
-            throw new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_TRUNCATED, pod, bytes());
+            throw new Problem(ExitCode.FAILED, DatabaseMessage.DUMP_TRUNCATED, pod, bytes());
         }
         try {
             session.expireIn(SHELL_TIMEOUT);

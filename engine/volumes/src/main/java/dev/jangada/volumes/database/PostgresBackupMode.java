@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.kube.cluster.LiveSource;
@@ -63,7 +63,7 @@ public final class PostgresBackupMode implements AutoCloseable {
     public PostgresBackupMode(LiveSource cluster, DatabaseContainer server) {
         this.server = server;
         this.session = PodExec.of(cluster)
-                .start(server.container(), DatabaseContainer.command("postgres-session"), "psql", true);
+                .start(server.container(), server.database().script().command("session"), "psql", true);
         this.output = new BufferedReader(new InputStreamReader(session, StandardCharsets.UTF_8));
     }
 
@@ -77,13 +77,11 @@ public final class PostgresBackupMode implements AutoCloseable {
         List<DatabaseContainer.ClaimPath> directories = ask("").stream()
                 .map(path -> server.locate(path)
                         .filter(isCopied)
-                        .orElseThrow(
-                                () -> problem(AnnotationMessage.BACKUP_MODE_OUTSIDE, CommandResult.printable(path))))
+                        .orElseThrow(() -> problem(DatabaseMessage.BACKUP_MODE_OUTSIDE, CommandResult.printable(path))))
                 .toList();
         String number = value("SHOW server_version_num;");
         if (directories.size() < 2 || !number.matches("\\d{6}")) {
-            throw problem(
-                    AnnotationMessage.BACKUP_MODE_FAILED, "server_version_num " + CommandResult.printable(number));
+            throw problem(DatabaseMessage.BACKUP_MODE_FAILED, "server_version_num " + CommandResult.printable(number));
         }
         version = Integer.parseInt(number) / 10_000;
         var _ = ask("SET statement_timeout = 0; "
@@ -106,7 +104,7 @@ public final class PostgresBackupMode implements AutoCloseable {
      */
     public void check() {
         if (freeKibibytes() < freeAtStart / 2) {
-            throw problem(AnnotationMessage.BACKUP_MODE_DISK);
+            throw problem(DatabaseMessage.BACKUP_MODE_DISK);
         }
     }
 
@@ -129,7 +127,7 @@ public final class PostgresBackupMode implements AutoCloseable {
         String label = value("SELECT encode(convert_to(labelfile, 'UTF8'), 'hex') FROM "
                 + (version >= 15 ? "pg_backup_stop(false);" : "pg_stop_backup(false, false);"));
         if (!label.matches("(?:[0-9a-f]{2})++")) {
-            throw problem(AnnotationMessage.BACKUP_MODE_FAILED, "backup_label");
+            throw problem(DatabaseMessage.BACKUP_MODE_FAILED, "backup_label");
         }
         return new String(HexFormat.of().parseHex(label), StandardCharsets.UTF_8);
     }
@@ -142,7 +140,7 @@ public final class PostgresBackupMode implements AutoCloseable {
     public void requireLog() {
         if (!value("SELECT restart_lsn IS NOT NULL FROM pg_replication_slots WHERE slot_name = '%s';".formatted(slot))
                 .equals("t")) {
-            throw problem(AnnotationMessage.BACKUP_MODE_LOG_LOST);
+            throw problem(DatabaseMessage.BACKUP_MODE_LOG_LOST);
         }
     }
 
@@ -157,8 +155,11 @@ public final class PostgresBackupMode implements AutoCloseable {
         var lines = new ArrayList<String>();
         try {
             for (String line = output.readLine(); !END_MARK.equals(line); line = output.readLine()) {
-                if (line == null || lines.size() == MAX_LINES) {
-                    throw problem(AnnotationMessage.BACKUP_MODE_FAILED, session.errors());
+                if (line == null) {
+                    throw problem(DatabaseMessage.BACKUP_MODE_FAILED, Refusal.reason(session.await()));
+                }
+                if (lines.size() == MAX_LINES) {
+                    throw problem(DatabaseMessage.BACKUP_MODE_FAILED, session.errors());
                 }
                 lines.add(line);
             }
@@ -168,7 +169,7 @@ public final class PostgresBackupMode implements AutoCloseable {
         return lines;
     }
 
-    private Problem problem(AnnotationMessage message, Object... more) {
+    private Problem problem(DatabaseMessage message, Object... more) {
         return new Problem(
                 ExitCode.FAILED,
                 message,

@@ -1,4 +1,4 @@
-package dev.jangada.volumes.exec;
+package dev.jangada.volumes.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.LiveSource;
@@ -9,6 +9,10 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.AnnotatedPod;
+import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.CommandLine;
+import dev.jangada.volumes.exec.WorkloadName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +27,7 @@ import java.util.stream.Stream;
 /** The dump command of a workload, from K8up's annotations. It runs in one replica, which needs no PVC, unless each has its own dump. */
 public final class DatabaseDump {
 
-    static final String COMMAND_ANNOTATION = "k8up.io/backupcommand";
+    public static final String COMMAND_ANNOTATION = "k8up.io/backupcommand";
     static final String EXTENSION_ANNOTATION = "k8up.io/file-extension";
     static final String CONTAINER_ANNOTATION = "k8up.io/backupcommand-container";
 
@@ -144,7 +148,7 @@ public final class DatabaseDump {
             return Optional.of(invalid.localized());
         }
         if (!allowed) {
-            return Optional.of(LocalizedMessage.of(AnnotationMessage.DUMP_NOT_ALLOWED, pod.toString()));
+            return Optional.of(LocalizedMessage.of(DatabaseMessage.DUMP_NOT_ALLOWED, pod.toString()));
         }
         return pod.isReady() ? Optional.empty() : Optional.of(notReady().localized());
     }
@@ -175,6 +179,6 @@ public final class DatabaseDump {
     }
 
     private Problem notReady() {
-        return new Problem(ExitCode.FAILED, AnnotationMessage.DUMP_NO_READY_POD, namespace(), workload);
+        return new Problem(ExitCode.FAILED, DatabaseMessage.DUMP_NO_READY_POD, namespace(), workload);
     }
 }

@@ -1,0 +1,43 @@
+package dev.jangada.volumes.database;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A database that Jangada can back up, load and check with the programs in its container. */
+public sealed interface DatabaseServer extends Database permits Postgresql, DumpedServer {
+
+    static Stream<DatabaseServer> all() {
+        return Stream.of(DatabaseKind.values())
+                .map(Database::of)
+                .filter(Database::hasOwnMethod)
+                .map(DatabaseServer.class::cast);
+    }
+
+    /**
+     * Has these actions: {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and {@code drill}, with the
+     * identities or else the data directories in the backup.
+     */
+    DatabaseScript script();
+
+    /** The files that a data directory has. Those of {@link #kind} also match a directory that has only logs. */
+    List<String> dataDirectoryFiles();
+
+    /** What tells a data directory from those of other installations; empty if the product has nothing of the kind. */
+    default String identity(StoredTree files, String directory) throws IOException {
+        return "";
+    }
+
+    /** Whether a dump that begins with this text has all databases of such a server. One of a single database needs a name that only the user knows. */
+    boolean canLoad(String head);
+
+    /**
+     * Reads a whole dump, and returns its parts in the order of loading.
+     *
+     * @throws Problem if it is damaged, or no server can load it
+     */
+    List<DumpPart> parts(DumpFile dump) throws IOException;
+}

@@ -1,0 +1,168 @@
+package dev.jangada.volumes.database;
+
+import dev.jangada.concurrent.Background;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.filetree.Transfer;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.ExecResult;
+import dev.jangada.kube.cluster.exec.ExecSession;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/** A stored dump that Jangada can load, because it has all databases of a server. */
+public final class LoadableDump {
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
+
+    /** The script prints a line every ten seconds, also while an index takes hours to build. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+    private final DumpFile file;
+    private final DatabaseServer server;
+    private List<DumpPart> parts = List.of();
+
+    private LoadableDump(DumpFile file, DatabaseServer server) {
+        this.file = file;
+        this.server = server;
+    }
+
+    /**
+     * Recognizes the dump of a volume backup that has one.
+     *
+     * @return empty if its format is unknown
+     * @throws Problem if it is damaged
+     */
+    public static Optional<LoadableDump> of(VolumeStore store, VolumeBackup backup) {
+        StoredTree files = store.content(backup).files();
+        String path = store.record(backup).dumps().getFirst().file();
+        var file = new DumpFile(backup.name().toString(), () -> files.read(path));
+        try {
+            String head = file.head();
+            return DatabaseServer.all()
+                    .filter(server -> server.canLoad(head))
+                    .findFirst()
+                    .map(server -> new LoadableDump(file, server));
+        } catch (IOException e) {
+            throw file.unreadable(e);
+        }
+    }
+
+    public DatabaseServer server() {
+        return server;
+    }
+
+    /**
+     * Its size without compression. The first call reads the whole dump.
+     *
+     * @throws Problem if it is damaged, or no server can load it
+     */
+    public long bytes() {
+        return parts().stream().mapToLong(DumpPart::bytes).sum();
+    }
+
+    private List<DumpPart> parts() {
+        if (parts.isEmpty()) {
+            try {
+                parts = server.parts(file);
+            } catch (IOException e) {
+                throw file.unreadable(e);
+            }
+        }
+        return parts;
+    }
+
+    /**
+     * Checks that a container could load it now. Changes nothing.
+     *
+     * @throws Problem if it lacks the client or a login, or if other clients are in the way
+     */
+    public void check(PodExec exec, Container container) {
+        ExecResult result = exec.run(container, server.script().command("check"), CHECK_TIMEOUT);
+        if (!result.succeeded()) {
+            throw refused(container, result);
+        }
+    }
+
+    private static Problem refused(Container container, ExecResult result) {
+        return new Problem(ExitCode.REFUSED, DatabaseMessage.LOAD_REFUSED, container.podName(), Refusal.reason(result));
+    }
+
+    /**
+     * Replaces the databases that are in the dump.
+     *
+     * @throws Problem if that fails
+     */
+    public void load(PodExec exec, Container container, Transfer.Progress progress) {
+        for (DumpPart part : parts()) {
+            try (InputStream in = file.open()) {
+                loadPart(exec, container, part, in, sent -> progress.report(sent, part.bytes()));
+            } catch (IOException e) {
+                throw file.unreadable(e);
+            }
+        }
+    }
+
+    private void loadPart(PodExec exec, Container container, DumpPart part, InputStream dump, LongConsumer progress) {
+        List<String> command = server.script().command("load", Long.toString(part.bytes()), part.options());
+        try (ExecSession session = exec.start(container, command, server.product(), true)) {
+            session.expireIn(MAX_SILENCE);
+            Background<Boolean> sending =
+                    Background.start(() -> send(part.content().apply(dump), session, progress));
+            try {
+                while (session.read() >= 0) {
+                    session.expireIn(MAX_SILENCE);
+                }
+                ExecResult result = session.await();
+                if (Refusal.of(result).isPresent()) {
+                    throw refused(container, result);
+                }
+                if (!result.succeeded()) {
+                    throw new Problem(
+                            ExitCode.FAILED,
+                            DatabaseMessage.LOAD_FAILED,
+                            container.podName(),
+                            AnnotationMessage.reason(result));
+                }
+            } catch (Problem problem) {
+                throw problem.is(DatabaseMessage.LOAD_FAILED) || problem.is(DatabaseMessage.LOAD_REFUSED)
+                        ? problem
+                        : new Problem(
+                                problem, ExitCode.FAILED, DatabaseMessage.LOAD_FAILED, container.podName(), problem);
+            } finally {
+                // First, because nothing else ends a write to the connection.
+                session.close();
+                sending.close();
+            }
+        }
+    }
+
+    private static boolean send(InputStream dump, ExecSession session, LongConsumer progress) {
+        var buffer = new byte[64 << 10];
+        long sent = 0;
+        while (true) {
+            int count;
+            try {
+                count = dump.read(buffer);
+            } catch (IOException | Problem unreadable) {
+                // The command would wait for the rest.
+                session.close();
+                return false;
+            }
+            if (count < 0) {
+                return true;
+            }
+            session.send(buffer, count);
+            sent += count;
+            progress.accept(sent);
+        }
+    }
+}

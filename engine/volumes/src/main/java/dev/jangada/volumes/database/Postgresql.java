@@ -1,0 +1,60 @@
+package dev.jangada.volumes.database;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+
+/** PostgreSQL. Its own method is the {@link PostgresBackupMode}. */
+public record Postgresql() implements DatabaseServer {
+    private static final String CONTROL_FILE = "global/pg_control";
+
+    @Override
+    public DatabaseKind kind() {
+        return DatabaseKind.POSTGRESQL;
+    }
+
+    @Override
+    public String images() {
+        return "postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb(-ha)?|spilo-.*|crunchy-postgres(-gis)?|percona-distribution-postgresql";
+    }
+
+    @Override
+    public String command() {
+        return "sh -c 'PGPASSWORD=\"$POSTGRES_PASSWORD\" pg_dumpall --clean --if-exists -U \"${POSTGRES_USER:-postgres}\"'";
+    }
+
+    @Override
+    public DatabaseScript script() {
+        return new DatabaseScript("postgresql.sh");
+    }
+
+    @Override
+    public List<String> dataDirectoryFiles() {
+        return List.of("PG_VERSION", CONTROL_FILE);
+    }
+
+    @Override
+    public boolean canLoad(String head) {
+        return head.startsWith("--\n-- PostgreSQL database cluster dump");
+    }
+
+    @Override
+    public List<DumpPart> parts(DumpFile dump) throws IOException {
+        return List.of(DumpPart.measure(dump, whole -> whole, ""));
+    }
+
+    /** The system identifier. Source: ControlFileData in PostgreSQL's pg_control.h. It has the byte order of the machine. */
+    @Override
+    public String identity(StoredTree files, String directory) throws IOException {
+        try (InputStream in = files.read(directory + "/" + CONTROL_FILE)) {
+            byte[] first = Arrays.copyOf(in.readNBytes(Long.BYTES), Long.BYTES);
+            return Long.toString(
+                    ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong());
+        }
+    }
+}

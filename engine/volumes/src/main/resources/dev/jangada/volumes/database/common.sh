@@ -1,0 +1,49 @@
+# shellcheck shell=sh
+# Precedes the script of each product. That runs in the container of a database, and logs in as its administrator with what the container
+# has. Passwords are never arguments. See docs/design/pause.md. Arguments: ACTION [ARGUMENT...]
+set -u
+
+# refuse CODE DETAIL   Nothing was changed. Refusal.java defines the codes, and words them.
+refuse() {
+  printf '%s\n' "$2" >&2
+  exit "$1"
+}
+
+# DumpContent turns this line into a warning.
+spans_time() {
+  echo 'jangada: not from one instant' >&2
+}
+
+# Prints the first of some variables that is set, or the file that it names with the suffix _FILE.
+first_of() {
+  for name; do
+    eval "value=\${$name-} file=\${${name}_FILE-}"
+    if [ -n "$file" ] && [ -r "$file" ]; then value=$(cat "$file"); fi
+    if [ -n "$value" ]; then
+      printf %s "$value"
+      return
+    fi
+  done
+}
+
+program() {
+  for name; do command -v "$name" && return; done
+  refuse "$PROGRAM_MISSING" "$(echo "$*" | sed 's/ /, /g')"
+}
+
+# Runs a function with BYTES of the input, and prints a line every ten seconds to show that the container still runs.
+load() {
+  (while sleep 10 >/dev/null 2>&1; do echo; done) </dev/null &
+  head -c "$1" | {
+    ("$2" "$3")
+    status=$?
+    # The container runtime reports no exit code while input is waiting.
+    cat >/dev/null
+    exit "$status"
+  }
+  status=$?
+  kill "$!"
+  # As the first process of its container, PostgreSQL takes an orphan that a signal has ended for a crash of the server.
+  wait "$!" 2>/dev/null
+  exit "$status"
+}

@@ -1,0 +1,115 @@
+# shellcheck shell=sh
+# The actions for PostgreSQL. The functions of common.sh come first.
+
+ask_postgres() {
+  psql -X -w -qAt -d postgres -c "$1" </dev/null
+}
+
+try_postgres() {
+  PGUSER=$1 PGPASSWORD=$2
+  export PGUSER PGPASSWORD
+  answer=$(ask_postgres 'SELECT rolsuper FROM pg_roles WHERE rolname = current_user' 2>&1) && [ "$answer" = t ]
+}
+
+try_postgres_users() {
+  try_postgres "${user:-postgres}" "$password" || try_postgres postgres "$(first_of POSTGRES_POSTGRES_PASSWORD POSTGRESQL_POSTGRES_PASSWORD)"
+}
+
+log_in_to_postgres() {
+  program psql >/dev/null
+  user=$(first_of POSTGRES_USER POSTGRESQL_USERNAME POSTGRESQL_USER PGUSER)
+  password=$(first_of POSTGRES_PASSWORD POSTGRESQL_PASSWORD PGPASSWORD)
+  export PGAPPNAME=jangada PGCONNECT_TIMEOUT=20 PGPORT="${PGPORT:-${POSTGRESQL_PORT_NUMBER:-5432}}"
+  # PGHOST may name a Service that leads to another replica.
+  case ${PGHOST-} in /*) ;; *) unset PGHOST ;; esac
+  try_postgres_users && return
+  first_answer=$answer
+  export PGHOST=127.0.0.1
+  try_postgres_users && return
+  case $first_answer in
+    f) refuse "$NOT_SUPERUSER" '' ;;
+    *'authentication failed'* | *'no password supplied'* | *'does not exist'* | *'no pg_hba'*) refuse "$LOGIN_DENIED" "$first_answer" ;;
+    *'starting up'* | *'not yet accepting'* | *'recovery mode'*) refuse "$SERVER_RECOVERING" "$first_answer" ;;
+    *) refuse "$SERVER_NOT_ANSWERING" "$first_answer" ;;
+  esac
+}
+
+# The role that logs in can neither be dropped nor created again, and needs its password for the next database.
+# A template database, as PostGIS has one, cannot be dropped either. Every other error ends the load.
+# shellcheck disable=SC2016,SC2317,SC2329 # The dollar signs are SQL's quotes. load calls it.
+into_postgres() {
+  LC_ALL=C sed -E '1i\
+SELECT set_config($$jangada.password$$, rolpassword, false) FROM pg_authid WHERE rolname = current_user;
+    1,/^\\connect/{
+      /^DROP ROLE /d
+      s/^DROP (DATABASE|TABLESPACE) (IF EXISTS )?/DROP \1 IF EXISTS /
+      s/^DROP DATABASE IF EXISTS (.*);$/UPDATE pg_database SET datistemplate = false WHERE quote_ident(datname) = $jangada$\1$jangada$; &/
+      s/^CREATE ROLE .*;$/DO $jangada$ BEGIN & EXCEPTION WHEN duplicate_object THEN NULL; END $jangada$;/
+      /^ALTER ROLE .* WITH .*;$/a\
+DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nullif(current_setting($$jangada.password$$), $$$$)); END $jangada$;
+    }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
+}
+
+# Prints the rows of each table of each database. A scan of the table itself also reads its pages.
+count_postgres() {
+  ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate' | while IFS= read -r PGDATABASE; do
+    export PGDATABASE
+    psql -X -w -qAt --set=ON_ERROR_STOP=1 <<'END' || exit
+SET enable_indexonlyscan = off;
+SELECT format('SELECT count(*) FROM ONLY %s', oid::regclass) FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't'
+  AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \gexec
+END
+  done
+}
+
+case $1 in
+  session)
+    log_in_to_postgres
+    cd "$(ask_postgres 'SHOW data_directory')" || exit
+    for directory in . pg_wal pg_tblspc/*; do (cd "$directory" 2>/dev/null && pwd -P); done
+    cd pg_wal && exec psql -X -w -qAt -d postgres --set=ON_ERROR_STOP=1
+    ;;
+  check)
+    log_in_to_postgres
+    [ "$(ask_postgres 'SELECT pg_is_in_recovery()')" = f ] || refuse "$SERVER_READ_ONLY" ''
+    clients=$(ask_postgres "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()")
+    [ "$clients" = 0 ] || refuse "$CLIENTS_CONNECTED" "$clients"
+    others=$(ask_postgres "SELECT string_agg(name, ', ') FROM (SELECT 'subscription ' || subname FROM pg_subscription UNION ALL SELECT 'prepared transaction ' || gid
+      FROM pg_prepared_xacts UNION ALL SELECT 'replication slot ' || slot_name FROM pg_replication_slots WHERE active AND database IS NOT NULL) AS found (name)")
+    [ -z "$others" ] || refuse "$DROP_PREVENTED" "$others"
+    ;;
+  load)
+    log_in_to_postgres
+    load "$2" into_postgres ''
+    ;;
+  start)
+    # Starts the data directory $2 of an operator by itself, with a socket in $PGHOST.
+    version=$(cat "$2/PG_VERSION")
+    PATH=/usr/lib/postgresql/$version/bin:/usr/pgsql-$version/bin:$PATH
+    rm -f "$2/standby.signal" "$2/postmaster.pid"
+    chmod 700 "$2"
+    echo 'local all all trust' >"$PGHOST/hba.conf"
+    exec postgres -D "$2" -c hba_file="$PGHOST/hba.conf" -c unix_socket_directories="$PGHOST" -c port="$PGPORT" -c listen_addresses= \
+      -c ssl=off -c archive_mode=off -c synchronous_standby_names= -c logging_collector=off -c log_destination=stderr
+    ;;
+  drill)
+    # Further arguments are the system identifiers in the backup.
+    shift
+    log_in_to_postgres
+    export PGOPTIONS='-c synchronous_commit=local -c statement_timeout=0 -c default_transaction_read_only=off'
+    identity=$(ask_postgres 'SELECT system_identifier FROM pg_control_system()') || exit
+    case " ${*:-$identity} " in *" $identity "*) ;; *) exit "$OTHER_DATABASE" ;; esac
+    count_postgres &
+    if command -v pg_amcheck >/dev/null &&
+      [ "$(ask_postgres "SELECT NOT pg_is_in_recovery() FROM pg_available_extensions WHERE name = 'amcheck'")" = t ]; then
+      damage=$(pg_amcheck --all --install-missing --no-password 2>&1 </dev/null) || {
+        wait
+        printf '%s\n' "$damage" | head -n 2 >&2
+        exit 1
+      }
+      echo 'check pg_amcheck'
+    fi
+    wait "$!"
+    ;;
+  *) exit 2 ;;
+esac
