@@ -7,7 +7,6 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.operations.holds.Holds;
-import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
@@ -40,7 +39,7 @@ final class ProtectedLosses {
     ProtectedLosses(Repository repository, SnapshotLosses outer, SnapshotLosses volumes) {
         this.repository = repository;
         this.outer = outer;
-        this.volumes = volumesOf(volumes);
+        this.volumes = VolumeBackup.vanished(volumes);
         this.snapshots = outer.vanished().isEmpty() && this.volumes.isEmpty()
                 ? Map.of()
                 : outer.togetherWith(repository.snapshots().all((_, _) -> {}));
@@ -48,18 +47,6 @@ final class ProtectedLosses {
                 .map(Snapshot::host)
                 .distinct()
                 .forEach(name -> holds.put(name, Holds.list(repository, snapshots, name)));
-    }
-
-    private static List<VolumeBackup> volumesOf(SnapshotLosses losses) {
-        var found = new ArrayList<VolumeBackup>();
-        losses.vanished().forEach((id, snapshot) -> {
-            try {
-                VolumeBackup.of(id, snapshot).ifPresent(found::add);
-            } catch (Problem tagsChangedWithRestic) {
-                return;
-            }
-        });
-        return found;
     }
 
     /** The IDs of the snapshots that pins and holds need, in both parts of the repository. Some of them have not vanished. */
@@ -112,7 +99,7 @@ final class ProtectedLosses {
      * @param volumeLosses what the volume data lacks now
      */
     List<AcceptLosses.LostHold> lostHolds(SnapshotLosses volumeLosses) {
-        List<VolumeBackup> gone = volumesOf(volumeLosses);
+        List<VolumeBackup> gone = VolumeBackup.vanished(volumeLosses);
         var lost = new ArrayList<AcceptLosses.LostHold>();
         for (String name : holds.keySet()) {
             List<Hold> left = Holds.list(repository, name);

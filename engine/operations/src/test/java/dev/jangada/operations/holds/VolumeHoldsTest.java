@@ -13,6 +13,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
@@ -28,6 +29,8 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +79,15 @@ final class VolumeHoldsTest {
      * @param version changes the content of the files
      */
     private void backUp(int days, Optional<Map<String, Integer>> sizes, int version) {
+        backUpWithoutRetention(days, sizes, version);
+        var _ = ForgetBackups.plan(
+                        nights.cluster(),
+                        nights.repository(),
+                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ALL, Set.of()))
+                .run();
+    }
+
+    private void backUpWithoutRetention(int days, Optional<Map<String, Integer>> sizes, int version) {
         today += days;
         Origin origin = Origin.of(nights.backUp(today), "test");
         Instant time = night(today).plusSeconds(60);
@@ -83,11 +95,21 @@ final class VolumeHoldsTest {
                 sizes.stream().map(files -> store(origin, time, files, version)).toList();
         var _ = store.runs()
                 .add(new VolumeRun(origin, time, time, false, stored, List.of(), List.of(), Optional.empty()));
-        var _ = ForgetBackups.plan(
-                        nights.cluster(),
-                        nights.repository(),
-                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ALL, Set.of()))
-                .run();
+    }
+
+    /** Deletes the snapshot files of some volume backups, backs up for a week, and then puts them back. */
+    private void backUpWithout(List<String> vanishing, Map<String, Integer> sizes, int version) throws IOException {
+        String volumes = nights.repository().nested().orElseThrow().location();
+        for (String volume : vanishing) {
+            Files.delete(
+                    Path.of(volumes, "snapshots", nights.volume(volume).id().toString()));
+        }
+        for (int day = 0; day < 7; day++) {
+            backUpWithoutRetention(1, Optional.of(sizes), version);
+        }
+        var _ = RepairRepository.run(nights.cluster(), nights.repository(), false);
+        assertThat(nights.volumes()).containsAll(vanishing);
+        backUp(1, Optional.of(sizes), version);
     }
 
     private VolumeRun.Stored store(Origin origin, Instant time, Map<String, Integer> sizes, int version) {
@@ -205,6 +227,55 @@ final class VolumeHoldsTest {
         backUp(1, Optional.of(DATA), 1);
         assertThat(holds()).isEmpty();
         assertThat(nights.volumes()).containsExactly("data@103");
+    }
+
+    @Test
+    void aHoldThatHasEndedDoesNotReturnWhenTheLaterBackupsVanish() throws IOException {
+        backUp(DATA);
+        uid = "second";
+        backUp(1, Optional.of(DATA), 1);
+        backUpWithoutRetention(1, Optional.of(DATA), 0);
+        assertThat(holds()).isEmpty();
+
+        backUpWithout(List.of("data@2"), DATA, 2);
+
+        assertThat(holds()).isEmpty();
+    }
+
+    @Test
+    void aHoldStaysOpenWhenAllBackupsOfItsVolumeVanish() throws IOException {
+        backUp(DATA);
+        backUp(Map.of());
+
+        backUpWithout(List.of("data@0", "data@1"), Map.of(), 0);
+
+        assertThat(holds()).containsExactly("shrunk@0");
+        assertThat(nights.volumes()).containsExactly("data@0", "data@9");
+    }
+
+    @Test
+    void aVolumeThatIsEmptiedWhileItsBackupsHaveVanishedIsHeld() throws IOException {
+        backUp(DATA);
+
+        backUpWithout(List.of("data@0"), Map.of(), 0);
+
+        assertThat(holds()).containsExactly("shrunk@0");
+        assertThat(nights.volumes()).containsExactly("data@0", "data@8");
+    }
+
+    @Test
+    void theCopyBeforeAHeldOneThatIsGoneStaysUntilTheHoldEnds() {
+        backUp(DATA);
+        backUpWithoutRetention(1, Optional.of(DATA), 1);
+        backUpWithoutRetention(1, Optional.of(Map.of()), 0);
+        nights.lose("data@1");
+
+        backUp(Map.of());
+        assertThat(nights.volumes()).containsExactly("data@0", "data@3");
+
+        accept("shop/data");
+        backUp(Map.of());
+        assertThat(nights.volumes()).containsExactly("data@4");
     }
 
     @Test

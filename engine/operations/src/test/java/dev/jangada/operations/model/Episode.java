@@ -14,6 +14,7 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.model.Model.Effect;
+import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
@@ -105,6 +106,38 @@ record Episode(String name, Consumer<Simulation> story) {
             // Only a copy that succeeds ends this.
             Action.COPY.run(life);
         }
+    }
+
+    /** The backups that have ended a hold vanish, while older ones that have it remain. The alarm must not return. */
+    static void endOfHoldVanishes(Simulation life) {
+        life.hasKills = false;
+        life.choices.keepLast = 10;
+        FakeVolume old = life.cluster.volume(FakeCluster.DATA_VOLUMES.getLast());
+        Fault.RECREATED_PVC.prepare(life);
+        life.faults.add(Fault.RECREATED_PVC);
+        var _ = Fault.RECREATED_PVC.begin(life);
+        life.night();
+        FakeDisk disk = life.machine.disk;
+        Set<String> withHold = disk.files().keySet();
+        FakeVolume created = life.cluster.volume(old.name);
+        old.disk.files().forEach((name, file) -> created.disk.write(name, file.text(), file.modified()));
+        life.endFaults();
+        Action.CREATE.run(life);
+
+        life.cluster.fill(created, "file");
+        life.faults.add(Fault.VANISHED_SNAPSHOTS);
+        disk.files().forEach((name, file) -> {
+            if (file.handle.kind() == FileKind.SNAPSHOT && !withHold.contains(name)) {
+                disk.remove(name);
+            }
+        });
+        life.model.expectBack();
+        var _ = Fault.damaged(life);
+        life.nights(2);
+        life.endFaults();
+        life.faults.add(Fault.DAMAGED_FILE);
+        repairRepository(life, Fault.VANISHED_SNAPSHOTS);
+        life.endFaults();
     }
 
     private static void awaitDamageReport(Simulation life) {

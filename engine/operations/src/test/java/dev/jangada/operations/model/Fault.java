@@ -382,7 +382,7 @@ enum Fault {
         return name;
     }
 
-    private static Repair damaged(Simulation life) {
+    static Repair damaged(Simulation life) {
         life.model.damage = Model.Damage.UNNOTICED;
         life.check(Effect.DAMAGES);
         return _ -> {};

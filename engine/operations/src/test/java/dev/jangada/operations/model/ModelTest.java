@@ -34,6 +34,14 @@ class ModelTest extends SimulatedLives {
                         life -> new MoveEpisodes(life).all().forEach(episode -> episode.play(life))));
     }
 
+    @Test
+    void theGuaranteesHoldWhenTheEndOfAHoldVanishes() {
+        liveAll(
+                1,
+                _ -> live(
+                        FIRST_SEED, FIRST_SEED, new Episode("END_OF_HOLD_VANISHES", Episode::endOfHoldVanishes)::play));
+    }
+
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {

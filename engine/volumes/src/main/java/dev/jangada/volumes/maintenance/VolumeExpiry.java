@@ -153,22 +153,19 @@ record VolumeExpiry(
                 clock.certainly(newestFullRun().map(VolumeRuns.Entry::time).orElse(Instant.EPOCH));
         var entries = new ArrayList<Entry>();
         for (Hold hold : holds.all()) {
-            VolumeBackup copy = holds.copy(hold).orElse(null);
-            if (copy == null || hold.hasExpired(now)) {
+            if (hold.hasExpired(now)) {
                 continue;
             }
             boolean refuses = hold.until().isEmpty();
-            entries.add(entry(copy, new KeepReason.Held(hold), refuses));
-            holds.lastWritten(copy.name()).ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
-            if (isPartial.test(copy)) {
-                volumes.reversed().stream()
-                        .filter(volume -> volume.name().equals(copy.name())
-                                && !volume.isUndoCopy()
-                                && volume.time().isBefore(copy.time())
-                                && !isPartial.test(volume))
-                        .findFirst()
-                        .ifPresent(whole -> entries.add(entry(whole, Volume.BEFORE_HELD, refuses)));
-            }
+            Optional<VolumeBackup> copy = holds.copy(hold);
+            Optional<VolumeBackup> before = copy.filter(isPartial.negate()).isPresent()
+                    ? Optional.empty()
+                    : holds.before(hold).filter(isPartial.negate()).findFirst();
+            copy.ifPresent(volume -> entries.add(entry(volume, new KeepReason.Held(hold), refuses)));
+            copy.or(() -> before)
+                    .flatMap(volume -> holds.lastWritten(volume.name()))
+                    .ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
+            before.ifPresent(volume -> entries.add(entry(volume, Volume.BEFORE_HELD, refuses)));
         }
         return entries;
     }

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.repository.record.SnapshotLosses;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,6 +119,19 @@ public record VolumeBackup(
                 System.getProperty("user.name", ""),
                 tags,
                 origin.tool());
+    }
+
+    /** The volume backups whose snapshot files have vanished. */
+    public static List<VolumeBackup> vanished(SnapshotLosses losses) {
+        var found = new ArrayList<VolumeBackup>();
+        losses.vanished().forEach((id, snapshot) -> {
+            try {
+                of(id, snapshot).ifPresent(found::add);
+            } catch (Problem tagsChangedWithRestic) {
+                return;
+            }
+        });
+        return found;
     }
 
     /**

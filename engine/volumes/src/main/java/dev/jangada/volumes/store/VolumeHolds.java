@@ -76,6 +76,14 @@ public final class VolumeHolds {
                 .findFirst();
     }
 
+    /** The backups from before the one that a hold names, newest first. */
+    public Stream<VolumeBackup> before(Hold hold) {
+        Instant held = hold.copy().map(Hold.Copy::time).orElse(Instant.MIN);
+        return VolumeName.parse(hold.subject()).stream()
+                .flatMap(name -> history(name).reversed().stream())
+                .filter(volume -> volume.summary().finished().isBefore(held));
+    }
+
     private List<VolumeBackup> history(VolumeName name) {
         return histories.getOrDefault(name, List.of());
     }

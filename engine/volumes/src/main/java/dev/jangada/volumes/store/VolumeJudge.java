@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares a new backup of a volume with the one before it, and decides which holds open, stay and end. Thread-safe. */
 final class VolumeJudge {
@@ -30,6 +31,7 @@ final class VolumeJudge {
 
     private final VolumeStore store;
     private final Map<String, Listed> clusters = new ConcurrentHashMap<>();
+    private final Map<String, VolumeCatalog> vanished = new ConcurrentHashMap<>();
 
     /** What is stored of a cluster. It is listed only when a volume has a hold, or comes from a version without holds. */
     private record Listed(VolumeHolds holds, ClockDoubt clock) {}
@@ -41,9 +43,10 @@ final class VolumeJudge {
     /**
      * The lineage of a new backup.
      *
-     * @param previous the backup of this volume that was written last
+     * @param existing the backup of this volume that was written last, among those that exist
      */
-    Lineage judge(VolumeRecord record, VolumeContent content, Optional<VolumeBackup> previous) {
+    Lineage judge(String cluster, VolumeRecord record, VolumeContent content, Optional<VolumeBackup> existing) {
+        Optional<VolumeBackup> previous = lastWritten(cluster, record.summary().name(), existing);
         Instant now = record.summary().started();
         Instant created = record.claim()
                 .flatMap(VolumeJudge::created)
@@ -80,6 +83,13 @@ final class VolumeJudge {
         // The age of a volume from a version without a lineage is unknown, so it must not count as short-lived.
         Instant firstSeen = Collections.min(List.of(created, before.firstSeen().orElse(Instant.EPOCH)));
         return new Lineage(before.sequence() + 1, Optional.of(firstSeen), replaced, turnovers, holds.all());
+    }
+
+    /** Without the vanished backups, holds that they have ended would return, and those that they have opened would be lost. */
+    private Optional<VolumeBackup> lastWritten(String cluster, VolumeName name, Optional<VolumeBackup> existing) {
+        VolumeCatalog gone =
+                vanished.computeIfAbsent(cluster, _ -> new VolumeCatalog(store.vanished(cluster), List.of()));
+        return Stream.concat(existing.stream(), gone.previous(name).stream()).max(VolumeBackup.WRITING_ORDER);
     }
 
     /** Whether a hold needs attention, and the new backup has its data again. */

@@ -103,10 +103,7 @@ public final class VolumeRuns {
 
     private Optional<Problem> add(VolumeRun run, List<Hold> accepting, List<String> marks) {
         var tags = new ArrayList<>(List.of(RUN_TAG));
-        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
-        List<Entry> earlier = list(
-                repository.record().lossesIfMissed().togetherWith(snapshots),
-                Optional.of(run.origin().cluster()));
+        List<Entry> earlier = withVanished(run.origin().cluster());
         // A rewritten record keeps its place among the runs.
         tags.addAll(earlier.stream()
                 .filter(entry -> accepting.isEmpty()
@@ -150,6 +147,12 @@ public final class VolumeRuns {
      */
     public List<Entry> list(Optional<String> cluster) {
         return list(repository.snapshots().all((_, _) -> {}), cluster);
+    }
+
+    /** The runs of a cluster, oldest first, including those that only the record of snapshots still has. */
+    List<Entry> withVanished(String cluster) {
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
+        return list(repository.record().lossesIfMissed().togetherWith(snapshots), Optional.of(cluster));
     }
 
     /** The run that belongs to a backup. */

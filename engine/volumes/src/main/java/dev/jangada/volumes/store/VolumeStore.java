@@ -8,6 +8,7 @@ import dev.jangada.repository.lock.RepositoryLock;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +99,20 @@ public final class VolumeStore {
         return outer.clock();
     }
 
-    /** The open holds of a cluster's volumes. Lists the volume backups. */
+    /** The open holds of a cluster's volumes, as if all vanished snapshots had been put back. Lists the volume backups. */
     public VolumeHolds holds(String cluster) {
-        return new VolumeHolds(catalog(Optional.of(cluster)).all(), runs().list(Optional.of(cluster)));
+        var volumes = new ArrayList<>(catalog(Optional.of(cluster)).all());
+        volumes.addAll(vanished(cluster));
+        volumes.sort(Comparator.comparing(VolumeBackup::time));
+        return new VolumeHolds(volumes, runs().withVanished(cluster));
+    }
+
+    /** The volume backups that only the record of snapshots still has. Makes no request unless a {@link #catalog} has missed one. */
+    List<VolumeBackup> vanished(String cluster) {
+        return outer.nested().stream()
+                .flatMap(volumes -> VolumeBackup.vanished(volumes.record().lossesIfMissed()).stream())
+                .filter(volume -> volume.origin().cluster().equals(cluster))
+                .toList();
     }
 
     List<Backup> backups(String cluster) {

@@ -145,8 +145,11 @@ public final class VolumeWriter implements AutoCloseable {
                 previous.map(VolumeBackup::id),
                 origin.undoOf().isPresent()
                         ? Optional.empty()
-                        : Optional.of(
-                                judge.judge(record, new VolumeContent(repository, repository.tree(tree)), previous))));
+                        : Optional.of(judge.judge(
+                                origin.cluster(),
+                                record,
+                                new VolumeContent(repository, repository.tree(tree)),
+                                previous))));
         return new VolumeRun.Stored(
                 written.id(),
                 record.summary(),
