@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.OptionSpec;
 enum HelpGroup {
     SOURCE("--from --to --plan-file --save --dry-run --rehearsal"),
     SELECTION(
-            "--all-namespaces --namespace --release --selector --include-kinds --exclude-kinds --include-names --exclude-names"
+            "--all-namespaces --namespace --all --workload --release --selector --include-kinds --exclude-kinds --include-names --exclude-names"
                     + " --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
                     + " --finished-jobs --node-owned"),
     EXISTING("--existing --force-conflicts --prune --prune-definitions --prune-volumes --confirm"),

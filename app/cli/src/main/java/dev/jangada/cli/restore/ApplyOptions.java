@@ -109,7 +109,7 @@ final class ApplyOptions {
         String cluster = PlanText.target(header);
         Optional<String> pvc = consequences.overwrittenPvc();
         if (pvc.isPresent()) {
-            if (!answer(terminal, RestoreCommandMessage.RESTORE_ASK_PVC, pvc.get(), cluster)
+            if (!answer(terminal, RestoreCommandMessage.RESTORE_ASK_PVC, pvc.get(), cluster, header.writes())
                     .equals(pvc.get())) {
                 throw new Problem(ExitCode.REFUSED, RestoreCommandMessage.RESTORE_NOT_WANTED, resume);
             }

@@ -9,7 +9,9 @@ import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.restore.RestoreVolume;
+import dev.jangada.operations.restore.VolumeSet;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -17,6 +19,7 @@ import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,11 +31,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code jangada volumes restore}: restores backed-up files into an existing PVC, or to this machine. */
+/** {@code jangada volumes restore}: restores backed-up files into existing PVCs, or to this machine. */
 @Command(name = "restore")
 public final class VolumeRestoreCommand implements Callable<Integer> {
     /** The options that mean nothing without a cluster. */
     private static final List<String> FOR_A_CLUSTER = List.of("--no-undo", "--to", "--source-pvc");
+
+    private static final List<String> FOR_ONE_PVC = List.of("--path", "--to-dir", "--source-pvc");
 
     private final Jangada jangada;
 
@@ -40,7 +45,18 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "PVC", descriptionKey = "volumes.restore.pvc")
-    private String pvc;
+    private List<String> pvcs = new ArrayList<>();
+
+    @Option(names = "--workload", paramLabel = "NAME", descriptionKey = "volumes.restore.workload")
+    @Nullable
+    private String workload;
+
+    @Option(names = "--release", paramLabel = "NAME", descriptionKey = "volumes.restore.release")
+    @Nullable
+    private String release;
+
+    @Option(names = "--all", descriptionKey = "volumes.restore.all")
+    private boolean all;
 
     @Option(names = "--from", paramLabel = "SOURCE", required = true, descriptionKey = "volumes.restore.from")
     private String from;
@@ -76,29 +92,70 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (Collections.frequency(List.of(!pvcs.isEmpty(), workload != null, release != null, all), true) != 1) {
+            throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_WHICH_VOLUMES);
+        }
         Cluster cluster = repository.cluster(jangada);
         SourceName source = SourceName.parse(from);
-        String name = withoutKind(pvc);
+        if (pvcs.size() != 1) {
+            return run(cluster, planSet(cluster, source));
+        }
+        String name = withoutKind(pvcs.getFirst());
         Path local = directory == null ? apply.directory().orElse(null) : directory;
         if (local != null) {
             return extract(
                     new RestoreVolume(cluster, source, name, cluster.api().namespace(), paths), local);
         }
         SourceName.Live to = apply.cluster().orElse(SourceName.Live.CURRENT);
-        VolumeName target = VolumeName.parse(name)
-                .orElseGet(() -> new VolumeName(cluster.sources().namespace(to), name));
+        VolumeName target = target(cluster, to, name);
         var restore = new RestoreVolume(
                 cluster,
                 source,
                 sourcePvc == null ? name : withoutKind(sourcePvc),
                 Optional.of(target.namespace()),
                 paths);
+        return run(cluster, restore.plan(to, target, !noUndo));
+    }
+
+    private static VolumeName target(Cluster cluster, SourceName.Live to, String name) {
+        return VolumeName.parse(name)
+                .orElseGet(() -> new VolumeName(cluster.sources().namespace(to), name));
+    }
+
+    private PlannedRestore planSet(Cluster cluster, SourceName source) {
+        FOR_ONE_PVC.stream()
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .findFirst()
+                .ifPresent(option -> {
+                    throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_NEEDS_ONE_PVC, option);
+                });
+        SourceName.Live to = apply.cluster().orElse(SourceName.Live.CURRENT);
+        List<VolumeName> named =
+                pvcs.stream().map(pvc -> target(cluster, to, withoutKind(pvc))).toList();
+        List<String> namespaces = named.isEmpty()
+                ? List.of(cluster.sources().namespace(to))
+                : named.stream().map(VolumeName::namespace).distinct().toList();
+        if (namespaces.size() > 1) {
+            throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_PVCS_APART, String.join(", ", namespaces));
+        }
+        return RestoreVolume.plan(cluster, source, to, namespaces.getFirst(), set(named), !noUndo);
+    }
+
+    private VolumeSet set(List<VolumeName> named) {
+        if (workload != null) {
+            return new VolumeSet.OfWorkload(workload);
+        }
+        if (release != null) {
+            return new VolumeSet.OfRelease(release);
+        }
+        return all
+                ? new VolumeSet.OfNamespace()
+                : new VolumeSet.Named(named.stream().map(VolumeName::name).toList());
+    }
+
+    private int run(Cluster cluster, PlannedRestore planned) throws IOException {
         try (var run = new RestoreRun(
-                jangada,
-                cluster,
-                restore.plan(to, target, !noUndo),
-                List.of(),
-                FollowUpCommand.of(jangada, repository.access()))) {
+                jangada, cluster, planned, List.of(), FollowUpCommand.of(jangada, repository.access()))) {
             return dryRun.isOn() ? run.preview(apply.output, dryRun) : run.apply(apply, false);
         }
     }

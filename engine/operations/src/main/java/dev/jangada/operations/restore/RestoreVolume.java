@@ -4,14 +4,10 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
-import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
-import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
-import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
@@ -80,22 +76,45 @@ public record RestoreVolume(
             warnings.forEach(cluster.notices()::warn);
             List<String> selected =
                     DatabasePaths.withJournals(volumes.store().content(backup).files(), paths);
-            String source = volumes.sourceOf(backup).toString();
-            LiveSource live = opened.add(cluster.sources().openLive(to));
-            var data = new PlannedData(
-                    PlannedData.Use.OVERWRITE,
-                    Optional.of(selectedData(volumes, backup, selected)),
-                    selected,
-                    savesCurrent);
-            var planner = new OverwritePlanner(live, cluster.restores().key());
-            var backups = new SourceData(cluster, volumes, live, live, Optional.empty());
-            return opened.handOver(PlannedRestore.ofItself(
-                    cluster.restores(),
-                    ownFolder.get(),
-                    live,
-                    live,
-                    folder -> planner.plan(folder, source, key(backup.name()), key(pvc), data, backups)));
+            var draft = new OverwriteDraft(
+                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace());
+            draft.add(backup, pvc.name(), data(volumes, backup, selected, savesCurrent));
+            return opened.handOver(draft.plan(ownFolder.get()));
         }
+    }
+
+    /**
+     * Plans to overwrite several PVCs with their own backups, in one stop of their workloads.
+     *
+     * @throws Problem if the cluster or the source lacks them
+     */
+    public static PlannedRestore plan(
+            Cluster cluster,
+            SourceName from,
+            SourceName.Live to,
+            String namespace,
+            VolumeSet set,
+            boolean savesCurrent) {
+        var _ = SourceVolumes.requireBackup(from);
+        try (var opened = new OpenSources();
+                Repository repository = cluster.repository().open()) {
+            SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
+            var draft = new OverwriteDraft(
+                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), namespace);
+            for (String pvc : draft.select(set)) {
+                // The plan has the warnings as notes.
+                VolumeBackup backup = new RestoreVolume(cluster, from, pvc, Optional.of(namespace), List.of())
+                        .backup(volumes, _ -> {});
+                draft.add(backup, pvc, data(volumes, backup, List.of(), savesCurrent));
+            }
+            return opened.handOver(draft.plan(cluster.restores().create()));
+        }
+    }
+
+    private static PlannedData data(
+            SourceVolumes volumes, VolumeBackup backup, List<String> paths, boolean savesCurrent) {
+        return new PlannedData(
+                PlannedData.Use.OVERWRITE, Optional.of(selectedData(volumes, backup, paths)), paths, savesCurrent);
     }
 
     /** The volume backup, with the size of the selected paths. */
@@ -111,10 +130,6 @@ public record RestoreVolume(
                         && paths.stream().noneMatch(parent -> path.startsWith(parent + "/")))
                 .forEach(path -> files.walk(path, (_, node) -> bytes.add(node.size())));
         return new StoredData(all.id(), all.time(), bytes.sum(), all.consistency(), all.withHooks());
-    }
-
-    private static ObjectKey key(VolumeName name) {
-        return new ObjectKey(RestoredKinds.PVC, name.namespace(), name.name());
     }
 
     private VolumeBackup backup(SourceVolumes volumes, Consumer<Problem> warn) {

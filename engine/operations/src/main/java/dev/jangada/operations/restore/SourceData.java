@@ -13,7 +13,6 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.DatabaseMessage;
@@ -157,17 +156,13 @@ final class SourceData implements VolumeBackups {
     }
 
     private Reason overwriteCommand(PlanEntry entry) {
-        var words = new ArrayList<>(List.of(
-                "jangada", "volumes", "restore", entry.name(), "-n", entry.namespace(), "--from", sourceName()));
-        if (!entry.source().equals(entry.target())) {
-            words.addAll(List.of("--source-pvc", entry.source().path()));
-        }
-        // The current context may be another cluster with a PVC of the same name.
-        target.provenance()
-                .context()
-                .ifPresent(context -> words.addAll(List.of("--to", new SourceName.Live(context).toString())));
+        List<String> what = entry.source().equals(entry.target())
+                ? List.of(entry.name())
+                : List.of(entry.name(), "--source-pvc", entry.source().path());
         return Reason.of(
-                RestoreMessage.DATA_KEPT, entry.target().path(), cluster.hints().command(words.toArray(String[]::new)));
+                RestoreMessage.DATA_KEPT,
+                entry.target().path(),
+                OverwriteDraft.command(cluster, target, what, entry.namespace(), sourceName()));
     }
 
     private String sourceName() {

@@ -17,5 +17,9 @@ public enum VolumeRestoreMessage implements Message {
     OWNER_NOT_KEPT,
     WHOLE_SYSTEM_DIRECTORY,
     DISK_NOT_MOUNTED,
-    PART_OF_DATABASE
+    PART_OF_DATABASE,
+    NO_SUCH_SET,
+    NO_PVCS,
+    SEVERAL_WORKLOADS,
+    REPLICAS_LACK_BACKUP
 }

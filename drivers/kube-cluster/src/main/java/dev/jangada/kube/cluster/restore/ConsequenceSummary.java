@@ -167,7 +167,7 @@ public final class ConsequenceSummary {
         return plannedDeletions + indirectDeletions();
     }
 
-    /** The name of the PVC whose data the plan overwrites, which a user types to confirm it. */
+    /** The name of the first PVC whose data the plan overwrites, which a user types to confirm it. */
     public Optional<String> overwrittenPvc() {
         return groups().stream()
                 .filter(group -> group.type().overwritesData())

@@ -158,7 +158,12 @@ class SharedStorageTest {
         var pvc = new ObjectKey(RestoredKinds.PVC, "shop", name);
         var data = new PlannedData(PlannedData.Use.OVERWRITE, files.find(pvc), List.of(paths), true);
         return Restoring.entries(new OverwritePlanner(cluster, restores.key())
-                        .plan(restores.create(), "backup:test", pvc, pvc, data, files))
+                        .plan(
+                                restores.create(),
+                                "backup:test",
+                                List.of(new OverwritePlanner.Overwrite(pvc, pvc, data)),
+                                List.of(),
+                                files))
                 .getFirst();
     }
 }

@@ -13,6 +13,8 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +22,10 @@ import org.junit.jupiter.api.Timeout;
 /** Restores into existing PVCs, and their undo. */
 @Standalone
 final class VolumeOverwriteTest extends VolumeDataTarget {
+
+    private static final List<String> SET = List.of("data-db-0", "data-db-1", "uploads");
+    private static final String WITH_UPLOADS =
+            "{volumes: [{name: v, persistentVolumeClaim: {claimName: uploads}}], containers: [{name: c, image: c}]}";
 
     @Test
     void anExistingVolumeIsOverwrittenWhileItsUsersAreStopped() {
@@ -240,10 +246,104 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         return volume;
     }
 
+    @Test
+    void noWorkloadOfASetRunsBeforeAllItsVolumesAreWritten() {
+        List<String> volumes = replicatedApplication("set");
+        var writes = new AtomicInteger();
+        files.whileWriting = () -> {
+            assertThat(pods("set")).isEmpty();
+            assertThat(names("set", "pods")).hasSize(1);
+            if (writes.incrementAndGet() == 2) {
+                files.contents.put(volumes.get(1), CURRENT);
+                throw new Problem(ExitCode.REFUSED, RestoreMessage.BECAUSE, "too small");
+            }
+        };
+        Plan plan = planOverwrite("set", SET, List.of());
+
+        assertThat(reasons(apply(plan, live)))
+                .containsExactlyInAnyOrder(
+                        RestoreMessage.DATA_SET_FAILED, RestoreMessage.DATA_FAILED, RestoreMessage.DATA_SET_FAILED);
+        assertThat(activeWorkloads("set")).isZero();
+
+        files.contents.put(volumes.getFirst(), "changed by a Pod");
+        assertThat(DataResult.of(apply(plan, live)).volumes()).isEqualTo(3);
+        assertThat(volumes).map(files.contents::get).containsOnly(FakeVolumes.BACKED_UP);
+        awaitRunning("set", 3);
+
+        assertThat(undo(plan).failures()).isEmpty();
+        assertThat(volumes).map(files.contents::get).containsOnly(CURRENT);
+        awaitRunning("set", 3);
+
+        Plan early = planOverwrite("set", SET, List.of());
+        post(Made.yaml("{apiVersion: v1, kind: Pod, metadata: {namespace: set, name: bare}, spec: %s}", WITH_UPLOADS));
+        assertThat(reasons(apply(early, live))).contains(RestoreMessage.DATA_BARE_POD);
+        assertThat(activeWorkloads("set")).isEqualTo(2);
+        for (Plan blocked :
+                List.of(planOverwrite("set", SET, List.of()), restoring.planUndo(plan, live, cluster.kubeconfig()))) {
+            assertThat(blocked.header().obstacles())
+                    .map(Reason::message)
+                    .containsExactly(RestoreMessage.DATA_SET_BLOCKED);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(1200)
+    void aSetIsResumedOrUndoneAfterAKillAtEveryWrite() {
+        List<String> volumes = replicatedApplication("cut-set");
+        assertThat(steps(step -> killSetAt("cut-set", volumes, step))).isGreaterThan(15);
+    }
+
+    private boolean killSetAt(String namespace, List<String> volumes, int step) {
+        boolean killed = false;
+        volumes.forEach(volume -> files.contents.put(volume, CURRENT));
+        for (boolean resumes : new boolean[] {false, true}) {
+            Plan plan = planOverwrite(namespace, SET, List.of());
+            killed = applyUntil(plan, live, step);
+            if (activeWorkloads(namespace) > 0) {
+                assertThat(volumes.stream().map(files.contents::get).distinct())
+                        .as("after write %d", step)
+                        .hasSize(1);
+            }
+            assertThat((resumes ? apply(plan, live) : undo(plan)).failures())
+                    .as("after write %d", step)
+                    .isEmpty();
+            assertThat(volumes).map(files.contents::get).containsOnly(resumes ? FakeVolumes.BACKED_UP : CURRENT);
+            awaitRunning(namespace, 3);
+        }
+        return killed;
+    }
+
+    /** Starts a StatefulSet with two replicas and a Deployment, and returns the names of their volumes. */
+    private List<String> replicatedApplication(String namespace) {
+        post(Made.namespace(namespace));
+        List<String> volumes = SET.stream().map(pvc -> bind(namespace, pvc)).toList();
+        post(statefulSet(namespace, 2, "data"));
+        post(Made.yaml("""
+                {apiVersion: apps/v1, kind: Deployment, metadata: {namespace: %s, name: web},
+                 spec: {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: %s}}}
+                """, namespace, WITH_UPLOADS));
+        awaitRunning(namespace, 3);
+        return volumes;
+    }
+
+    private long activeWorkloads(String namespace) {
+        return Stream.of(setPath(namespace), "/apis/apps/v1/namespaces/" + namespace + "/deployments/web")
+                .filter(path -> api.get(path).at("/spec/replicas").asInt() > 0)
+                .count();
+    }
+
     private Plan planOverwrite(String namespace, String... paths) {
-        var pvc = new ObjectKey(RestoredKinds.PVC, namespace, "data-db-0");
-        var data = new PlannedData(PlannedData.Use.OVERWRITE, files.find(pvc), List.of(paths), true);
+        return planOverwrite(namespace, List.of("data-db-0"), List.of(paths));
+    }
+
+    private Plan planOverwrite(String namespace, List<String> pvcs, List<String> paths) {
+        List<OverwritePlanner.Overwrite> volumes = pvcs.stream()
+                .map(name -> new ObjectKey(RestoredKinds.PVC, namespace, name))
+                .map(pvc -> new OverwritePlanner.Overwrite(
+                        pvc, pvc, new PlannedData(PlannedData.Use.OVERWRITE, files.find(pvc), paths, true)))
+                .toList();
         return new OverwritePlanner(live, restoring.restores().key())
-                .plan(restoring.restores().create(), "backup:test", pvc, pvc, data, files);
+                .plan(restoring.restores().create(), "backup:test", volumes, List.of(), files);
     }
 }

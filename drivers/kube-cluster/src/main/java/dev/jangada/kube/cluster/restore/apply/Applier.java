@@ -25,8 +25,8 @@ import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.cluster.restore.data.DataRun;
+import dev.jangada.kube.cluster.restore.data.SetOverwriter;
 import dev.jangada.kube.cluster.restore.data.VolumeFiller;
-import dev.jangada.kube.cluster.restore.data.VolumeOverwriter;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.RestoreOrder;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
@@ -342,6 +342,7 @@ public final class Applier {
 
         /** Passes on the PVCs that get data. Those with new volumes are created when their wave ends, in groups by their Pods. */
         private void addData(PlanBlock block) {
+            var overwritten = new ArrayList<Numbered>();
             block.entries(numbered -> {
                 PlanEntry entry = numbered.entry();
                 int number = numbered.number();
@@ -355,7 +356,7 @@ public final class Applier {
                             .filter(_ -> !overwrites)
                             .ifPresent(volume -> volumes.add(volume.asText(), number));
                 } else if (overwrites) {
-                    journal.writeResult(new VolumeOverwriter(data, plan.header(), numbered).run());
+                    overwritten.add(numbered);
                 } else {
                     find(block.kind(), entry.source())
                             .ifPresentOrElse(
@@ -364,6 +365,7 @@ public final class Applier {
                                             EntryResult.failed(number, Reason.of(RestoreMessage.SOURCE_LOST))));
                 }
             });
+            new SetOverwriter(data, plan.header(), overwritten).run().forEach(journal::writeResult);
         }
 
         private boolean isToWrite(Numbered numbered) {

@@ -32,11 +32,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Writes backed-up files into the volume of an existing PVC: stops its workloads, saves the current files, writes, and starts the
- * workloads. They stay stopped while the PVC is marked as incomplete. Every step can be repeated.
- */
-public final class VolumeOverwriter {
+/** The steps with which {@link SetOverwriter} writes backed-up files into the volume of one existing PVC. Each can be repeated. */
+final class VolumeOverwriter {
+
     private static final Duration BETWEEN_POD_CHECKS = Duration.ofSeconds(1);
 
     private final DataRun run;
@@ -50,8 +48,13 @@ public final class VolumeOverwriter {
     /** The ID of the restore that is undone; empty if this is no undo. */
     private final String undone;
 
-    /** An overwriter for one entry of a plan. */
-    public VolumeOverwriter(DataRun run, PlanHeader header, Numbered numbered) {
+    /** The PVCs that are restored together, including this one. */
+    private final List<ObjectKey> set;
+
+    private VolumeUsers users;
+    private String node = "";
+
+    VolumeOverwriter(DataRun run, PlanHeader header, Numbered numbered, List<ObjectKey> set) {
         this.undone = header.notes().stream()
                 .filter(note -> note.message() == RestoreMessage.UNDOES)
                 .map(note -> note.arguments().getFirst())
@@ -64,35 +67,29 @@ public final class VolumeOverwriter {
         this.entry = numbered.entry();
         this.data = entry.data().orElseThrow();
         this.key = entry.target();
+        this.set = set;
+        this.users = new VolumeUsers(key, List.of(), List.of());
     }
 
-    /** Does the work, and returns the entry's result. */
-    public EntryResult run() {
-        Optional<Reason> failure = attempt(() -> {
-            if (data.files().isPresent()
-                    && run.journal.progress().dataStep(number, DataStep.WRITTEN).isEmpty()) {
-                overwrite();
-            }
-            if (data.files().isPresent() && DataMarks.incompleteSince(pvc()).equals(run.id)) {
-                markComplete();
-            }
-        });
-        boolean isTakenOver = failure.isPresent()
-                && run.helpers(key.namespace(), List.of(key.name())).stream()
-                        .anyMatch(helper -> !DataMarks.restoreOf(helper).equals(run.id));
-        Optional<Reason> notStarted = isTakenOver ? Optional.empty() : attempt(this::startIfComplete);
-        return failure.or(() -> notStarted)
-                .map(reason -> EntryResult.failed(number, reason))
+    ObjectKey key() {
+        return key;
+    }
+
+    /** Whether it has files that have yet to be written. */
+    boolean isPending() {
+        return data.files().isPresent()
+                && run.journal.progress().dataStep(number, DataStep.WRITTEN).isEmpty();
+    }
+
+    /** Whether another restore is writing to the PVC. */
+    boolean isTakenOver() {
+        return run.helpers(key.namespace(), List.of(key.name())).stream()
+                .anyMatch(helper -> !DataMarks.restoreOf(helper).equals(run.id));
+    }
+
+    EntryResult result(Optional<Reason> failure) {
+        return failure.map(reason -> EntryResult.failed(number, reason))
                 .orElseGet(() -> EntryResult.done(number, Outcome.CHANGED, pvc(), List.of()));
-    }
-
-    private static Optional<Reason> attempt(Runnable step) {
-        try {
-            step.run();
-            return Optional.empty();
-        } catch (DataFailure failure) {
-            return Optional.of(failure.reason());
-        }
     }
 
     private KubeObject pvc() {
@@ -103,23 +100,27 @@ public final class VolumeOverwriter {
                 .orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
     }
 
-    private void overwrite() {
+    /** Finds the users and their node while they still run, and looks for obstacles. */
+    void prepare() {
         KubeObject pvc = pvc();
         String incomplete = DataMarks.incompleteSince(pvc);
         if (!data.paths().isEmpty() && !List.of("", run.id, undone).contains(incomplete)) {
             // Some paths do not complete what another restore has begun.
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
-        VolumeUsers users = VolumeUsers.of(cluster, key);
+        users = VolumeUsers.of(cluster, key);
         requireNone(users.obstacle());
-        String node = node(pvc, users);
+        node = findNode(pvc);
         requireNoNeighbours(pvc, node);
-        stop(users);
-        awaitStopped(users);
-        KubeObject helper = mount(users, node);
+    }
+
+    /** Saves the current files and writes. The PVC stays marked as incomplete. */
+    void write() {
+        KubeObject pvc = pvc();
+        KubeObject helper = mount();
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
         // Partly overwritten data is not worth saving; the restore that began it has the complete copy.
-        boolean isComplete = incomplete.isEmpty();
+        boolean isComplete = DataMarks.incompleteSince(pvc).isEmpty();
         whileUnused(
                 helper,
                 () -> run.withFiles(helper, pvc, files -> {
@@ -151,7 +152,10 @@ public final class VolumeOverwriter {
                         throw problem;
                     }
                 }));
-        run.journal.writeDataStep(number, DataStep.WRITTEN, volume);
+    }
+
+    void recordWritten() {
+        run.journal.writeDataStep(number, DataStep.WRITTEN, TextNode.valueOf(DataMarks.volumeName(pvc())));
     }
 
     private void requireNoNeighbours(KubeObject pvc, String node) {
@@ -169,15 +173,17 @@ public final class VolumeOverwriter {
         }
     }
 
-    private void markComplete() {
-        objects.update(key, DataMarks::remove);
+    void markComplete() {
+        if (data.files().isPresent() && DataMarks.incompleteSince(pvc()).equals(run.id)) {
+            objects.update(key, DataMarks::remove);
+        }
     }
 
-    private void stop(VolumeUsers users) {
+    void stop() {
         users.toStop().forEach(workload -> objects.update(workload.key(), users::stop));
     }
 
-    private void awaitStopped(VolumeUsers users) {
+    void awaitStopped() {
         if (!users.pods().isEmpty()) {
             run.listener.onWait(Reason.of(RestoreMessage.AWAITING_USERS, key.path()));
         }
@@ -216,9 +222,9 @@ public final class VolumeOverwriter {
     }
 
     private void requireUnused() {
-        List<KubeObject> pods = VolumeUsers.pods(cluster, key);
+        List<KubeObject> pods = VolumeUsers.pods(cluster, set);
         if (!pods.isEmpty()) {
-            requireStopped(VolumeUsers.of(cluster, key).workloads());
+            set.forEach(pvc -> requireStopped(VolumeUsers.of(cluster, pvc).workloads()));
             throw cameBack(pods.getFirst());
         }
     }
@@ -229,7 +235,7 @@ public final class VolumeOverwriter {
     }
 
     /** The node that has the data of a hostPath volume without a node affinity; empty for other volumes, which the scheduler places. */
-    private String node(KubeObject pvc, VolumeUsers users) {
+    private String findNode(KubeObject pvc) {
         if (!objects.isOnEveryNode(DataMarks.volumeName(pvc))) {
             return "";
         }
@@ -256,7 +262,7 @@ public final class VolumeOverwriter {
     }
 
     /** The helper Pod goes where the application can run. */
-    private KubeObject mount(VolumeUsers users, String node) {
+    private KubeObject mount() {
         Optional<KubeObject> user =
                 Stream.concat(users.workloads().stream(), users.pods().stream()).findFirst();
         ObjectNode workload = user.map(KubeObject::tree).orElseGet(Json::object);
@@ -287,7 +293,7 @@ public final class VolumeOverwriter {
         }
     }
 
-    /** Runs work on another thread, and interrupts it as soon as a Pod wants the PVC. */
+    /** Runs work on another thread, and interrupts it as soon as a Pod wants one of the PVCs. */
     private void whileUnused(KubeObject helper, Runnable work) {
         Runnable check = () -> {
             requireUnused();
@@ -297,17 +303,25 @@ public final class VolumeOverwriter {
         requireUnused();
     }
 
-    private void startIfComplete() {
+    void unmount() {
+        run.removeHelpers(key.namespace(), List.of(key.name()));
+    }
+
+    /** Unmounts the volume, and fails if its data is incomplete. */
+    void release() {
         String incomplete = DataMarks.incompleteSince(pvc());
-        VolumeUsers users = VolumeUsers.of(cluster, key);
+        users = VolumeUsers.of(cluster, key);
         if (!incomplete.isEmpty()) {
             // A workload that was started meanwhile must not run on incomplete data.
-            stop(users);
+            stop();
         }
-        run.removeHelpers(key.namespace(), List.of(key.name()));
+        unmount();
         if (!incomplete.isEmpty()) {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
+    }
+
+    void start() {
         users.stopped().forEach(workload -> objects.update(workload.key(), users::start));
     }
 }

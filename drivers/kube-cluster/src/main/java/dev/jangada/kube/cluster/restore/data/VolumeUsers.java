@@ -65,11 +65,16 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     static List<KubeObject> pods(ObjectSource cluster, ObjectKey pvc) {
+        return pods(cluster, List.of(pvc));
+    }
+
+    /** The Pods that mount any of some PVCs of one namespace. */
+    static List<KubeObject> pods(ObjectSource cluster, List<ObjectKey> pvcs) {
         return TargetObjects.list(
                 cluster,
                 PodTemplates.POD,
-                pvc.namespace(),
-                pod -> PodTemplates.mounts(pod.tree(), pvc.name())
+                pvcs.getFirst().namespace(),
+                pod -> pvcs.stream().anyMatch(pvc -> PodTemplates.mounts(pod.tree(), pvc.name()))
                         && !PodTemplates.hasEnded(pod.tree())
                         && !DataMarks.isHelper(pod));
     }

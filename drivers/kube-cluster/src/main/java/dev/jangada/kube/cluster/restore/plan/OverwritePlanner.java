@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Plans to write backed-up files into the volume of an existing PVC. The plan has one entry, for that PVC. */
+/** Plans to write backed-up files into the volumes of existing PVCs. The plan has one entry for each. */
 public final class OverwritePlanner {
     private static final RestoreOptions OPTIONS =
             RestoreOptions.DEFAULT.with(Set.of(RestoreFlag.MANAGED_FIELDS, RestoreFlag.VOLUME_DATA));
@@ -60,46 +60,61 @@ public final class OverwritePlanner {
     }
 
     /**
+     * One volume of a plan.
+     *
+     * @param from the PVC in the source
+     * @param to the PVC in the target
+     */
+    public record Overwrite(ObjectKey from, ObjectKey to, PlannedData data) {}
+
+    /**
      * Makes the plan.
      *
      * @param source the backup or moment that the files belong to, as the user wrote it. The plan needs none of its objects
-     * @param from the PVC in the source
-     * @param to the PVC in the target
+     * @param volumes of one namespace
+     * @param remarks further notes
      * @param backups has the notes and the obstacle of the plan
-     * @throws Problem if the target has no such PVC, or the plan cannot be written
+     * @throws Problem if the target lacks one of the PVCs, or the plan cannot be written
      */
     public Plan plan(
-            RestoreFolder folder,
-            String source,
-            ObjectKey from,
-            ObjectKey to,
-            PlannedData data,
-            VolumeBackups backups) {
-        KubeObject pvc = target.kind(RestoredKinds.PVC)
-                .flatMap(kind -> target.get(kind, to.namespace(), to.name()))
-                .filter(live ->
-                        live.tree().at("/status/phase").asText().equals("Bound") && !DriftDetector.isTerminating(live))
-                .orElseThrow(() ->
-                        new Problem(ExitCode.REFUSED, RestoreMessage.DATA_PVC_NOT_BOUND, to.path(), to.namespace()));
+            RestoreFolder folder, String source, List<Overwrite> volumes, List<Reason> remarks, VolumeBackups backups) {
+        List<PlanEntry> entries = volumes.stream().map(this::entry).toList();
+        List<PlanEntry> written = entries.stream().filter(PlanEntry::writesData).toList();
+        var notes = new ArrayList<>(List.of(Reason.of(RestoreMessage.OVERWRITES, source)));
+        var obstacles = new ArrayList<>(obstacles(entries));
+        if (!written.isEmpty()) {
+            notes.addAll(remarks);
+            notes.addAll(backups.notes(written));
+            backups.obstacle().ifPresent(obstacles::add);
+        }
         try (var writer = new PlanWriter(folder.plan())) {
-            String incomplete = DataMarks.incompleteSince(pvc);
-            // Some paths do not make an incomplete volume complete.
-            PlanEntry entry = incomplete.isEmpty() || data.paths().isEmpty()
-                    ? entry(from, pvc, data)
-                    : cannot(from, pvc, Reason.of(RestoreMessage.DATA_INCOMPLETE, incomplete));
-            writer.block().add(entry);
-            var notes = new ArrayList<>(List.of(Reason.of(RestoreMessage.OVERWRITES, source)));
-            if (entry.writesData()) {
-                notes.addAll(backups.notes(List.of(entry)));
-            }
+            entries.forEach(writer.block()::add);
             return writer.finish(PlanHeader.builder(target.source(), target.identity(), OPTIONS)
                     .counts(writer.counts())
                     .notes(notes)
-                    .obstacles(entry.writesData() ? backups.obstacle().stream().toList() : List.of())
+                    .obstacles(obstacles)
                     .build());
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
+    }
+
+    /** No volume of a set is written while another one has an obstacle that the user can remove. */
+    static List<Reason> obstacles(List<PlanEntry> set) {
+        if (set.stream()
+                .allMatch(entry -> entry.data().flatMap(PlannedData::files).isEmpty())) {
+            return List.of();
+        }
+        return set.stream()
+                .filter(entry -> entry.action() == Action.CANNOT
+                        && !entry.hasReason(RestoreMessage.CHANGED_SINCE)
+                        && !entry.hasReason(RestoreMessage.DATA_NOT_SAVED))
+                .map(entry -> Reason.quoting(
+                        RestoreMessage.DATA_SET_BLOCKED,
+                        locale -> List.of(
+                                entry.target().path(),
+                                entry.reason().orElseThrow().in(locale))))
+                .toList();
     }
 
     /** The entry that undoes an overwrite; empty if it has changed nothing. */
@@ -123,6 +138,21 @@ public final class OverwritePlanner {
         }
         return Optional.of(cannot(pvc.key(), pvc, Reason.of(RestoreMessage.DATA_NOT_SAVED)))
                 .filter(_ -> hasWritten);
+    }
+
+    private PlanEntry entry(Overwrite volume) {
+        ObjectKey to = volume.to();
+        KubeObject pvc = target.kind(RestoredKinds.PVC)
+                .flatMap(kind -> target.get(kind, to.namespace(), to.name()))
+                .filter(live ->
+                        live.tree().at("/status/phase").asText().equals("Bound") && !DriftDetector.isTerminating(live))
+                .orElseThrow(() ->
+                        new Problem(ExitCode.REFUSED, RestoreMessage.DATA_PVC_NOT_BOUND, to.path(), to.namespace()));
+        String incomplete = DataMarks.incompleteSince(pvc);
+        // Some paths do not make an incomplete volume complete.
+        return incomplete.isEmpty() || volume.data().paths().isEmpty()
+                ? entry(volume.from(), pvc, volume.data())
+                : cannot(volume.from(), pvc, Reason.of(RestoreMessage.DATA_INCOMPLETE, incomplete));
     }
 
     private PlanEntry entry(ObjectKey from, KubeObject pvc, PlannedData data) {

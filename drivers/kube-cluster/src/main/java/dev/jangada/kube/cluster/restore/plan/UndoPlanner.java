@@ -92,6 +92,7 @@ public final class UndoPlanner {
 
     private final ConsequenceAnalyzer consequences;
     private final OverwritePlanner overwrites;
+    private final List<PlanEntry> overwritten = new ArrayList<>();
 
     /** The namespaces in which the restore may have left helper Pods and temporary PVCs. */
     private final Set<String> dataNamespaces = new TreeSet<>();
@@ -151,6 +152,7 @@ public final class UndoPlanner {
                     .counts(writer.counts())
                     .webhookConvertedKinds(plan.header().webhookConvertedKinds())
                     .notes(List.of(Reason.of(RestoreMessage.UNDOES, restore.id())))
+                    .obstacles(OverwritePlanner.obstacles(overwritten))
                     .build());
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
@@ -303,7 +305,9 @@ public final class UndoPlanner {
         }
         Optional<Written> written = index.find(number);
         if (entry.has(PlannedData.Use.OVERWRITE)) {
-            return live.flatMap(pvc -> overwrites.undo(numbered, progress, pvc));
+            Optional<PlanEntry> undo = live.flatMap(pvc -> overwrites.undo(numbered, progress, pvc));
+            undo.ifPresent(overwritten::add);
+            return undo;
         }
         if (entry.has(PlannedData.Use.NEW_VOLUME) || entry.has(PlannedData.Use.IF_EMPTY)) {
             if (entry.writesData()) {

@@ -1,0 +1,140 @@
+package dev.jangada.cli.volumes.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.CliResult;
+import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.Standalone;
+import dev.jangada.lab.source.FakeSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which PVCs {@code volumes restore} plans to overwrite together, and what it says about the others. */
+@Standalone
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // start() sets the fields
+class VolumeSetsTest {
+
+    private static final String NAMESPACE = """
+        {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}""";
+    private static final String PVC = """
+        {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
+         "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
+    private static final String VOLUME = """
+        {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
+         "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""";
+    private static final String WORKLOAD = """
+        {"apiVersion":"apps/v1","kind":"%s","metadata":{"name":"%s","namespace":"shop",
+          "annotations":{"meta.helm.sh/release-name":"%s","meta.helm.sh/release-namespace":"shop"}},
+         "spec":{%s "replicas":0,"selector":{"matchLabels":{"a":"%2$s"}},"template":{"metadata":{"labels":{"a":"%2$s"}},
+          "spec":{"containers":[{"name":"c","image":"c"}],"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"%s"}}]}}}}""";
+    private static final String TEMPLATE = """
+        "volumeClaimTemplates":[{"metadata":{"name":"data"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}],""";
+
+    private ControlPlane cluster;
+    private StoredVolumes stored;
+    private String withOneReplica;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        cluster = ControlPlane.start();
+        var objects = new ArrayList<>(List.of(NAMESPACE));
+        for (String name : List.of("cache", "data-db-0", "data-db-1", "data-db-read-0", "pages", "uploads")) {
+            objects.addAll(List.of(VOLUME.formatted(name), PVC.formatted(name)));
+        }
+        objects.add(WORKLOAD.formatted("StatefulSet", "db", "store", TEMPLATE, "cache"));
+        objects.add(WORKLOAD.formatted("StatefulSet", "db-read", "other", TEMPLATE, "cache"));
+        objects.add(WORKLOAD.formatted("Deployment", "web", "store", "", "uploads"));
+        objects.add(WORKLOAD.formatted("StatefulSet", "web", "other", "", "pages"));
+        objects.forEach(object -> cluster.apply(BackupFixture.json(object)));
+        stored = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        stored.fixture().init();
+        withOneReplica = backUp(2, "shop/data-db-0", "shop/pages");
+        var _ = backUp(1, "shop/data-db-0", "shop/data-db-1", "shop/data-db-read-0", "shop/uploads");
+        cluster.kubectl("wait", "pvc", "--all", "-n", "shop", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    private String backUp(int hoursAgo, String... volumes) {
+        return stored.backUp(
+                Instant.now().minus(Duration.ofHours(hoursAgo)),
+                new FakeSource("live:cais").add(NAMESPACE),
+                List.of(volumes),
+                List.of(),
+                List.of());
+    }
+
+    private CliResult plan(String backup, String words) {
+        CliResult result = stored.fixture()
+                .run(("volumes restore -n shop --dry-run --from=backup:" + backup + " " + words).split(" "));
+        System.out.println("$ " + words + "\n" + result.out() + result.err());
+        return result;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --workload=db                   | data-db-0 data-db-1                              | because this backup lacks them: cache
+        --workload=sts/db               | data-db-0 data-db-1                              | are replaced
+        --workload=Deployments.apps/web | uploads                                          | are replaced
+        --workload=web.statefulset      | pages                                            | are replaced
+        --release=store                 | data-db-0 data-db-1 uploads                      | are replaced
+        --all                           | data-db-0 data-db-1 data-db-read-0 pages uploads | shop/pages is from an earlier backup
+        pvc/pages shop/uploads pages    | pages uploads                                    | may not fit together
+        data-db-1                       | data-db-1                                        | volumes restore --workload statefulset/db -n shop
+        """)
+    void thePlanHasTheVolumesOfTheSet(String words, String pvcs, String text) {
+        String plan = plan("latest", words).out();
+
+        assertThat(Pattern.compile("(?m)^shop/(\\S+) .* ago")
+                        .matcher(plan)
+                        .results()
+                        .map(row -> row.group(1)))
+                .containsExactly(pvcs.split(" "));
+        assertThat(plan).containsIgnoringWhitespaces(text);
+        assertThat(plan.contains("other replicas")).isEqualTo(pvcs.equals("data-db-1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --no-undo          | exactly one way
+        uploads --all      | exactly one way
+        --all --path=media | --path works only with
+        uploads wiki/pages | different namespaces (shop, wiki)
+        uploads cache      | no volume backup of PVC shop/cache
+        --workload=web     | statefulset/web, deployment/web
+        --workload=bd      | These workloads have PVCs: statefulset/db,
+        --release=stor     | no bound PVCs of stor
+        """)
+    void anUnclearSetIsAUsageError(String words, String text) {
+        CliResult result = plan("latest", words);
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.err()).containsIgnoringWhitespaces(text);
+    }
+
+    @Test
+    void someReplicasAreRestoredOnlyByTheirNames() {
+        CliResult refused = plan(withOneReplica, "--workload=db");
+
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("lacks data-db-1", "volumes restore data-db-0 -n shop");
+        assertThat(plan(withOneReplica, "data-db-0").out()).containsIgnoringWhitespaces("this backup lacks data-db-1");
+    }
+}

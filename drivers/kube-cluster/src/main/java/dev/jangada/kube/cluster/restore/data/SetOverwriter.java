@@ -1,0 +1,93 @@
+package dev.jangada.kube.cluster.restore.data;
+
+import dev.jangada.kube.cluster.restore.EntryResult;
+import dev.jangada.kube.cluster.restore.Plan.Numbered;
+import dev.jangada.kube.cluster.restore.PlanEntry;
+import dev.jangada.kube.cluster.restore.PlanHeader;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.model.ObjectKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/**
+ * Overwrites existing PVCs of one namespace in one stop of their workloads. None starts before all volumes are written, because a restored
+ * replica would catch up from the others.
+ */
+public final class SetOverwriter {
+
+    private final List<VolumeOverwriter> volumes;
+    private final SequencedMap<ObjectKey, Reason> failures = new LinkedHashMap<>();
+
+    /** An overwriter for the entries of a plan that are not done. */
+    public SetOverwriter(DataRun run, PlanHeader header, List<Numbered> entries) {
+        List<ObjectKey> set = entries.stream()
+                .map(Numbered::entry)
+                .filter(entry -> entry.data().orElseThrow().files().isPresent())
+                .map(PlanEntry::target)
+                .toList();
+        this.volumes = entries.stream()
+                .map(entry -> new VolumeOverwriter(run, header, entry, set))
+                .toList();
+    }
+
+    /** Does the work, and returns the results of the entries. If one fails, all do. */
+    public List<EntryResult> run() {
+        overwrite(volumes.stream().filter(VolumeOverwriter::isPending).toList());
+        untilFailure(volumes, VolumeOverwriter::markComplete);
+        boolean hasFailed = !failures.isEmpty();
+        boolean mayStart = true;
+        for (VolumeOverwriter volume : volumes) {
+            mayStart &= !(hasFailed && volume.isTakenOver()) && attempt(volume, VolumeOverwriter::release);
+        }
+        if (mayStart) {
+            volumes.forEach(volume -> attempt(volume, VolumeOverwriter::start));
+        }
+        return volumes.stream().map(volume -> volume.result(failure(volume))).toList();
+    }
+
+    private void overwrite(List<VolumeOverwriter> pending) {
+        untilFailure(pending, VolumeOverwriter::prepare);
+        untilFailure(pending, VolumeOverwriter::stop);
+        untilFailure(pending, VolumeOverwriter::awaitStopped);
+        untilFailure(pending, volume -> {
+            volume.write();
+            // A quota or a node may allow only one helper Pod.
+            if (!volume.equals(pending.getLast())) {
+                volume.unmount();
+            }
+        });
+        // Only now, so that a resumed restore compares all volumes again: a Pod may have run on one meanwhile.
+        untilFailure(pending, VolumeOverwriter::recordWritten);
+    }
+
+    private void untilFailure(List<VolumeOverwriter> some, Consumer<VolumeOverwriter> step) {
+        for (VolumeOverwriter volume : some) {
+            if (failures.isEmpty()) {
+                attempt(volume, step);
+            }
+        }
+    }
+
+    private boolean attempt(VolumeOverwriter volume, Consumer<VolumeOverwriter> step) {
+        try {
+            step.accept(volume);
+            return true;
+        } catch (DataFailure failure) {
+            failures.putIfAbsent(volume.key(), failure.reason());
+            return false;
+        }
+    }
+
+    /** The first failure is the cause of all others. */
+    private Optional<Reason> failure(VolumeOverwriter volume) {
+        return Optional.ofNullable(failures.firstEntry())
+                .map(first -> first.getKey().equals(volume.key())
+                        ? first.getValue()
+                        : Reason.of(
+                                RestoreMessage.DATA_SET_FAILED, first.getKey().path()));
+    }
+}

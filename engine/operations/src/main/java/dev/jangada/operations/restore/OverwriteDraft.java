@@ -1,0 +1,161 @@
+package dev.jangada.operations.restore;
+
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.data.PvcSets;
+import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
+import dev.jangada.kube.cluster.restore.plan.OverwritePlanner.Overwrite;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the existing PVCs of one namespace that a restore overwrites, and makes its plan. */
+final class OverwriteDraft {
+
+    private final Cluster cluster;
+    private final SourceName from;
+    private final SourceVolumes volumes;
+    private final LiveSource live;
+    private final String namespace;
+    private final PvcSets pvcs;
+    private final List<Overwrite> overwrites = new ArrayList<>();
+    private final List<VolumeBackup> backups = new ArrayList<>();
+    private final List<Reason> notes = new ArrayList<>();
+
+    OverwriteDraft(Cluster cluster, SourceName from, SourceVolumes volumes, LiveSource live, String namespace) {
+        this.cluster = cluster;
+        this.from = from;
+        this.volumes = volumes;
+        this.live = live;
+        this.namespace = namespace;
+        this.pvcs = new PvcSets(live, namespace);
+    }
+
+    /**
+     * The PVCs of a set that are restored. Unless they are named, those that the source lacks are left out, such as an excluded cache.
+     *
+     * @throws Problem if it lacks only some replicas of a StatefulSet
+     */
+    List<String> select(VolumeSet set) {
+        List<String> all = set.in(pvcs, namespace);
+        // Data that was stored and is lost must fail the restore.
+        Set<VolumeName> lost = volumes.missing();
+        List<String> stored = all.stream()
+                .filter(pvc -> hasBackup(pvc) || lost.contains(new VolumeName(namespace, pvc)))
+                .toList();
+        if (set instanceof VolumeSet.Named || stored.isEmpty() || stored.equals(all)) {
+            return all;
+        }
+        for (KubeObject workload : pvcs.workloads()) {
+            List<String> lacking = withoutBackup(pvcs.otherReplicas(workload, stored));
+            if (!lacking.isEmpty()) {
+                throw new Problem(
+                        ExitCode.REFUSED,
+                        VolumeRestoreMessage.REPLICAS_LACK_BACKUP,
+                        workload.key().path(),
+                        MissingVolumes.some(lacking),
+                        command(stored));
+            }
+        }
+        notes.add(Reason.of(RestoreMessage.DATA_SET_INCOMPLETE, String.join(", ", withoutBackup(all))));
+        return stored;
+    }
+
+    void add(VolumeBackup backup, String pvc, PlannedData data) {
+        backups.add(backup);
+        overwrites.add(new Overwrite(
+                new ObjectKey(
+                        RestoredKinds.PVC,
+                        backup.name().namespace(),
+                        backup.name().name()),
+                new ObjectKey(RestoredKinds.PVC, namespace, pvc),
+                data));
+    }
+
+    PlannedRestore plan(RestoreFolder ownFolder) {
+        VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
+        noteOlderThan(newest);
+        pvcs.workloads().forEach(this::noteOtherReplicas);
+        String source = volumes.sourceOf(newest).toString();
+        var planner = new OverwritePlanner(live, cluster.restores().key());
+        var data = new SourceData(cluster, volumes, live, live, Optional.empty());
+        return PlannedRestore.ofItself(
+                cluster.restores(),
+                ownFolder,
+                live,
+                live,
+                folder -> planner.plan(folder, source, overwrites, notes, data));
+    }
+
+    private void noteOlderThan(VolumeBackup newest) {
+        List<String> older = backups.stream()
+                .filter(backup -> !backup.origin().equals(newest.origin()))
+                .map(backup -> backup.name().toString())
+                .toList();
+        if (!older.isEmpty()) {
+            notes.add(Reason.of(
+                    RestoreMessage.DATA_SET_APART,
+                    MissingVolumes.some(older),
+                    newest.name().toString(),
+                    cluster.hints().command("jangada", "volumes", "list", older.getFirst())));
+        }
+    }
+
+    private void noteOtherReplicas(KubeObject workload) {
+        List<String> others = pvcs.otherReplicas(
+                workload, overwrites.stream().map(each -> each.to().name()).toList());
+        List<String> lacking = withoutBackup(others);
+        String name = workload.key().path();
+        if (!lacking.isEmpty()) {
+            notes.add(Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, MissingVolumes.some(lacking)));
+        } else if (!others.isEmpty()) {
+            notes.add(Reason.of(
+                    RestoreMessage.DATA_OTHER_REPLICAS,
+                    name,
+                    MissingVolumes.some(others),
+                    command(List.of("--workload", "statefulset/" + workload.name()))));
+        }
+    }
+
+    private boolean hasBackup(String pvc) {
+        return volumes.find(new VolumeName(namespace, pvc)).isPresent();
+    }
+
+    private List<String> withoutBackup(List<String> some) {
+        return some.stream().filter(pvc -> !hasBackup(pvc)).toList();
+    }
+
+    private String command(List<String> what) {
+        return command(cluster, live, what, namespace, from.toString());
+    }
+
+    /** A command line of {@code volumes restore}. It names the target, because the current context may be another cluster with the same PVCs. */
+    static String command(Cluster cluster, ObjectSource target, List<String> what, String namespace, String source) {
+        var words = new ArrayList<>(List.of("jangada", "volumes", "restore"));
+        words.addAll(what);
+        words.addAll(List.of("-n", namespace, "--from", source));
+        target.provenance()
+                .context()
+                .ifPresent(context -> words.addAll(List.of("--to", new SourceName.Live(context).toString())));
+        return cluster.hints().command(words.toArray(String[]::new));
+    }
+}
