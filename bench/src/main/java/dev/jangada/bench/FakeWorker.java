@@ -90,6 +90,7 @@ final class FakeWorker implements AutoCloseable {
                                     none,
                                     none,
                                     none,
+                                    none,
                                     List.of(),
                                     0),
                             writer.storedBytes()),

@@ -15,6 +15,11 @@ public enum DatabaseKind {
     CLICKHOUSE("ClickHouse", "format_version[.]txt"),
     SQL_SERVER("SQL Server", "master[.]mdf"),
     ROCKSDB("RocksDB/LevelDB", "MANIFEST-[0-9]{6}"),
+    ETCD("etcd", "[0-9a-f]{16}-[0-9a-f]{16}[.]wal"),
+    LMDB("LMDB", "data[.]mdb"),
+    PROMETHEUS("Prometheus", "queries[.]active"),
+    RABBITMQ("RabbitMQ", "cluster_nodes[.]config"),
+    MINIO("MinIO", "[.]minio[.]sys"),
     SQLITE("SQLite", "[^/]+(-wal|[.]db-journal|[.]sqlite3?)");
 
     /** How every SQLite database begins, whatever its name and journal mode. */
@@ -43,7 +48,8 @@ public enum DatabaseKind {
     public static Optional<DatabaseKind> ofName(String name, boolean isDirectory) {
         return ANY_NAME.matcher(name).matches()
                 ? Stream.of(values())
-                        .filter(kind -> name.matches(kind.names) && (!isDirectory || kind == POSTGRESQL))
+                        .filter(kind ->
+                                name.matches(kind.names) && (!isDirectory || kind == POSTGRESQL || kind == MINIO))
                         .findFirst()
                 : Optional.empty();
     }

@@ -23,6 +23,15 @@ public record PathSample(long count, List<String> examples) {
         return count == 0;
     }
 
+    /** Returns a copy with those examples of another sample that this one cannot have counted. */
+    public PathSample withExamplesOf(PathSample other) {
+        PathSample all = this;
+        for (String path : other.examples) {
+            all = examples.contains(path) || count > examples.size() ? all : all.plus(path);
+        }
+        return all;
+    }
+
     /** Returns a copy with one more file, whose {@code toString} is its path. */
     public PathSample plus(Object path) {
         if (examples.size() >= MAX_EXAMPLES) {

@@ -14,6 +14,7 @@ import dev.jangada.lab.Wait;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +106,68 @@ final class CaptureTest {
             assertThat(second.tree().read("mapped").readNBytes(2)).containsExactly(1, 2);
             assertThat(second.result().changed()).isEqualTo(PathSample.NONE);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"store,true,true,true", "store,false,true,false", "store,false,false,true", "app.db-shm,true,true,false"
+    })
+    void aMappedFileIsUnchangedOnlyIfTwoReadsAgree(
+            String name, boolean isWritten, boolean readsByName, boolean isRewritten) throws IOException {
+        String source = lab.newDirectory("head -c 16k /dev/zero >" + name);
+        try (var channel = FileChannel.open(Path.of(source, name), StandardOpenOption.READ, StandardOpenOption.WRITE);
+                var arena = Arena.ofShared()) {
+            ByteBuffer page =
+                    channel.map(FileChannel.MapMode.READ_WRITE, 0, 4096, arena).asByteBuffer();
+            page.put((byte) 1);
+            FakeEventfulHost host = readsByName ? eventful() : eventful().withoutNoSymFollow(lab);
+            host.on("read", 0, isWritten ? 9 : 0, () -> page.put((byte) 2));
+
+            CapturedTree tree = lab.backup(
+                            Transfer.DEFAULT, capture -> capture.directory(host.at(source), "data", Optional.empty()))
+                    .result();
+
+            assertThat(tree.rewritten())
+                    .isEqualTo(tree.changed())
+                    .isEqualTo(isRewritten ? PathSample.NONE.plus(name) : PathSample.NONE);
+        }
+    }
+
+    @Test
+    void aYoungFileThatIsNotMappedIsReadOnce() {
+        String source = lab.newDirectory("head -c 16k /dev/urandom >upload");
+        FakeEventfulHost host = eventful();
+
+        var _ = lab.backup(Transfer.DEFAULT, capture -> capture.directory(host.at(source), "data", Optional.empty()));
+
+        assertThat(host.actions).containsExactly("inspect", "list", "mapped", "read", "list");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            16k, date +%N 1<>file,                   true
+            9M,  date +%N 1<>file; date >>file,      true
+            9M,  date >>file,                        false
+            16k, date >>file,                        false
+            16k, mv file $(date +%N); seq 3000 >file, false
+            1k,  date +%N >file,                     false
+            """)
+    void tellsAFileThatIsOverwrittenFromOneThatGrowsOrIsReplaced(String size, String change, boolean isRewritten) {
+        String source = lab.newDirectory("head -c " + size + " /dev/urandom >file");
+        FakeEventfulHost host = eventful().on("read", 0, 9, () -> lab.sh(source, change));
+
+        CapturedTree tree = lab.backup(host.at(source), Optional.empty()).result();
+
+        assertThat(tree.changed().examples()).contains("file");
+        assertThat(tree.rewritten()).isEqualTo(isRewritten ? PathSample.NONE.plus("file") : PathSample.NONE);
+    }
+
+    @Test
+    void manyFilesOfOneDatabaseDoNotHideAnother() {
+        String source = lab.newDirectory("touch $(seq -f %g.sqlite 30) ibdata1");
+
+        assertThat(lab.backup(source).result().databaseFiles())
+                .hasSize(21)
+                .contains(new DatabaseFile(DatabaseKind.MYSQL, "ibdata1"));
     }
 
     @Test

@@ -206,6 +206,7 @@ final class RestoreTest {
                             PathSample.NONE,
                             PathSample.NONE,
                             PathSample.NONE,
+                            PathSample.NONE,
                             List.of(),
                             0);
                 })

@@ -5,6 +5,7 @@ import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.repository.format.Node;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -16,11 +17,12 @@ import java.util.function.Predicate;
  * @param bytes the total size of the stored files
  * @param transferredBytes what the host sent, including listings
  * @param changed entries that kept changing, appeared or vanished while they were read; if there are none, the tree shows one moment
+ * @param rewritten some of them whose content was overwritten in place
  * @param skipped sockets, devices, and a {@code lost+found} with content
  * @param mounts other file systems in the directory that are not excluded; their content is missing from the tree
  * @param unreadable files and directories whose content is missing from the tree because it could not be read
  * @param tooLong those of them whose path exceeds {@code PATH_MAX}
- * @param databaseFiles the first few entries that indicate a database
+ * @param databaseFiles the first few entries that indicate a database, and at least one for each kind
  * @param youngBytes the size of the files that have not {@linkplain Transfer#settleTime settled}; an empty one counts as one byte
  */
 public record CapturedTree(
@@ -30,6 +32,7 @@ public record CapturedTree(
         long bytes,
         long transferredBytes,
         PathSample changed,
+        PathSample rewritten,
         PathSample skipped,
         PathSample mounts,
         PathSample unreadable,
@@ -39,10 +42,15 @@ public record CapturedTree(
 
     static final int MAX_DATABASE_FILES = 20;
 
+    public CapturedTree {
+        // The worker of release 1.1 does not send it.
+        rewritten = Objects.requireNonNullElse(rewritten, PathSample.NONE);
+    }
+
     /** The databases whose files changed while they were read. If the examples cannot rule that out, one counts as changed. */
     public List<DatabaseFile> changedDatabases() {
         boolean isUnknown = changed.count() > changed.examples().size()
-                || (!changed.isEmpty() && databaseFiles.size() == MAX_DATABASE_FILES);
+                || (!changed.isEmpty() && databaseFiles.size() >= MAX_DATABASE_FILES);
         return databaseFiles.stream()
                 .filter(file ->
                         isUnknown || changed.examples().stream().anyMatch(path -> path.startsWith(file.prefix())))
@@ -64,6 +72,7 @@ public record CapturedTree(
                 amended.bytes,
                 transferredBytes + amended.transferredBytes,
                 changed,
+                rewritten,
                 skipped,
                 mounts,
                 isWhole ? amended.unreadable : unreadable,

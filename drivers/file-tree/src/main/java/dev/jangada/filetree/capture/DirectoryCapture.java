@@ -47,6 +47,7 @@ final class DirectoryCapture implements AutoCloseable {
     private final Transfer transfer;
     private final ByteProgress progress;
     private final ContentWriter content;
+    private final Rewrites rewrites;
     private final List<Runnable> cleanup = new ArrayList<>();
 
     DirectoryCapture(RemoteDirectory remote, SnapshotWriter writer, Transfer transfer) {
@@ -55,6 +56,7 @@ final class DirectoryCapture implements AutoCloseable {
         this.transfer = transfer;
         this.progress = new ByteProgress(transfer.progress());
         this.content = new ContentWriter(writer, progress);
+        this.rewrites = new Rewrites(remote, settledBefore());
     }
 
     CapturedTree run(String name, Optional<PreviousCapture> previous) {
@@ -92,8 +94,8 @@ final class DirectoryCapture implements AutoCloseable {
         }
         for (int pass = 1; ; pass++) {
             awaitClockTick(plan);
+            rewrites.noteMapped(planned);
             EntrySpool fetched = fetch(planned);
-            planned.close();
             Listing next = list();
             if (next.fingerprint().equals(listing.fingerprint())) {
                 return result(name, fetched, next, PathSample.NONE);
@@ -101,13 +103,16 @@ final class DirectoryCapture implements AutoCloseable {
             listing.close();
             listing = next;
             long lastBytes = plan.pendingBytes();
+            EntrySpool before = planned;
             planned = spool();
             plan = plan(listing, fetched.open(), Instant.MAX, planned);
             boolean isWorthRepeating =
                     remote.canReadByName() && plan.pendingBytes() <= Math.max(MAX_CHEAP_REREAD_BYTES, lastBytes / 2);
             if (plan.changed().isEmpty() || pass == MAX_PASSES || !isWorthRepeating) {
+                rewrites.compareListings(before.open(), planned.open());
                 return result(name, fetched, listing, plan.changed());
             }
+            before.close();
             fetched.close();
         }
     }
@@ -187,8 +192,10 @@ final class DirectoryCapture implements AutoCloseable {
     }
 
     private CapturedTree result(String name, EntrySpool entries, Listing last, PathSample changed) {
+        rewrites.compareContent(entries, this::spool, this::fetch);
         var totals = totals(settledBefore());
-        return result(totals, save(name, entries, last, totals), last, changed);
+        totals.setRewritten(rewrites.found());
+        return result(totals, save(name, entries, last, totals), last, changed.withExamplesOf(rewrites.found()));
     }
 
     private Node save(String name, EntrySpool entries, Listing last, Totals totals) {

@@ -27,6 +27,7 @@ final class Totals {
     private PathSample mounts = PathSample.NONE;
     private PathSample unreadable = PathSample.NONE;
     private PathSample tooLong = PathSample.NONE;
+    private PathSample rewritten = PathSample.NONE;
     private long youngBytes;
 
     /** @param isSqlite whether the content of a file is known to be an SQLite database */
@@ -48,12 +49,12 @@ final class Totals {
             if (!entry.isDirectory()) {
                 addFile(entry);
             }
-            if (databaseFiles.size() < CapturedTree.MAX_DATABASE_FILES) {
-                DatabaseKind.ofName(entry.node().name(), entry.isDirectory())
-                        .or(() -> Optional.of(DatabaseKind.SQLITE).filter(_ -> isSqlite.test(entry.node())))
-                        .ifPresent(kind -> databaseFiles.add(
-                                new DatabaseFile(kind, entry.path().toString())));
-            }
+            DatabaseKind.ofName(entry.node().name(), entry.isDirectory())
+                    .or(() -> Optional.of(DatabaseKind.SQLITE).filter(_ -> isSqlite.test(entry.node())))
+                    .filter(kind -> databaseFiles.size() < CapturedTree.MAX_DATABASE_FILES
+                            || databaseFiles.stream().noneMatch(file -> file.kind() == kind))
+                    .ifPresent(kind -> databaseFiles.add(
+                            new DatabaseFile(kind, entry.path().toString())));
         }
     }
 
@@ -73,6 +74,10 @@ final class Totals {
     void add(Fingerprint.Size size) {
         files += size.files();
         bytes += size.bytes();
+    }
+
+    void setRewritten(PathSample some) {
+        rewritten = some;
     }
 
     boolean areAllFilesOlderThan(Instant time) {
@@ -104,6 +109,7 @@ final class Totals {
                 bytes,
                 transferredBytes,
                 changed,
+                rewritten,
                 skipped,
                 mounts,
                 unreadable,

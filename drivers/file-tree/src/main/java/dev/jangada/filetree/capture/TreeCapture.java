@@ -104,6 +104,7 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
                 PathSample.NONE,
                 PathSample.NONE,
                 PathSample.NONE,
+                PathSample.NONE,
                 List.of(),
                 0);
     }

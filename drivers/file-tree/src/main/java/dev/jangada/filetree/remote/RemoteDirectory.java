@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A directory on a host that has been checked. Each command fails if another directory has taken its place. */
@@ -233,6 +235,13 @@ public final class RemoteDirectory {
     public boolean hasChangedSince(Instant time) {
         CommandResult result = script.run(Command.Input.NONE, "changed", excluded.findExpression(), seconds(time));
         return !result.text().equals("end");
+    }
+
+    /** Finds the inodes that a process on the host has mapped for writing. If that cannot be seen, all count as mapped. */
+    public LongPredicate mappedInodes() {
+        Set<String> lines =
+                script.run(Command.Input.NONE, "mapped").text().lines().collect(Collectors.toSet());
+        return inode -> !lines.contains("end") || lines.contains(Long.toUnsignedString(inode));
     }
 
     /** The seven arguments with which {@code pause.sh} stages the entries that have changed since a time on the host. */

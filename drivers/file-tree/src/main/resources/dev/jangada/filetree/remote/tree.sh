@@ -162,6 +162,15 @@ case $action in
     export excluded="$1" since="$2"
     inside sh -c "$young" sh -type f -printf changed -quit && printf end
     ;;
+  mapped)
+    # Prints the inodes of its file system that a process can write to through memory. A process that waits for other storage can block that.
+    attach_for_reading
+    device=$(awk '$5 == "/tmp" { split($3, number, ":") } END { printf "%02x:%02x", number[1], number[2] }' /proc/self/mountinfo)
+    {
+      printf '%s\n' /proc/[0-9]*/maps | timeout -s KILL 20 xargs grep -ahsE "^[^ ]+ .w.s [^ ]+ $device "
+      [ $? = 137 ] || echo '- - - - end'
+    } | awk '!seen[$5]++ { print $5 }'
+    ;;
   stage)
     # For pause.sh. Appends a listing to descriptor 4, and an archive of the young entries to 5. An application waits, so it is not nice.
     attach ,ro

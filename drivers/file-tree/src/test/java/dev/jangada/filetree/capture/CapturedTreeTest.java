@@ -15,7 +15,7 @@ class CapturedTreeTest {
     private static CapturedTree withUnreadable(PathSample unreadable) {
         Node root = Node.symlink("data", NodeAttributes.of(0755, Instant.EPOCH), "nowhere");
         PathSample none = PathSample.NONE;
-        return new CapturedTree(root, "", 1, 1, 1, none, none, none, unreadable, none, List.of(), 0);
+        return new CapturedTree(root, "", 1, 1, 1, none, none, none, none, unreadable, none, List.of(), 0);
     }
 
     /** SQLite creates its journal again for each transaction, so a live pass can fail to read it. */

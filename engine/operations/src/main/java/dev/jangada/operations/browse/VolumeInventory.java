@@ -61,7 +61,7 @@ public record VolumeInventory(
         FAILED,
         /** Its newest backup lacks most of the data, so an older one is held. */
         HELD,
-        /** Its database changed while it was copied, and has no dump. */
+        /** It has neither a consistent copy nor a dump of its database. */
         UNPROTECTED,
         /** It was never backed up. */
         NO_BACKUP,

@@ -221,7 +221,6 @@ public record SourceVolumes(
                         ExitCode.DONE,
                         SourceMessage.VOLUME_DATA_UNPROTECTED,
                         volume.name().toString(),
-                        volume.summary().database().orElse(""),
                         lastConsistent(volume, known)));
             }
             volume.lineage().holds().stream()

@@ -136,6 +136,7 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
                                                 file)));
                 printed.append("end 0\0\0");
             }
+            case "mapped" -> printed.append("end\n");
             case "read" -> {
                 try (InputStream names = command.input().open()) {
                     for (String file : new String(names.readAllBytes(), StandardCharsets.US_ASCII).split("\0", -1)) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param protection the pause or backup mode in which it was made
  * @param databaseFiles the entries that indicate a database; none for a snapshot that has yet to be read
  * @param changedDatabases those of them whose database changed during the copy
+ * @param misplaced the running server that mounts it, and has its data in no PVC
  * @param isChanging whether the volume was written lately; known only if its Pod has several
  * @param acceptsLive whether the user accepts live copies of it
  */
@@ -23,6 +24,7 @@ record CopyFacts(
         List<DatabaseFile> databaseFiles,
         List<DatabaseFile> changedDatabases,
         Optional<Database> databaseByImage,
+        Optional<Database> misplaced,
         boolean isChanging,
         DumpCoverage dump,
         boolean acceptsLive) {
@@ -32,9 +34,16 @@ record CopyFacts(
         /** Nothing, because they are in a snapshot. */
         SNAPSHOT,
         UNCHANGED,
-        /** No change was seen, but a database in use has recently written files. Writes through mapped memory leave their times unchanged. */
+        /** No change was seen, but a database in use has recently written files. Memory that is mapped in a sandbox or on another node cannot be seen. */
         MAY_HAVE_CHANGED,
-        CHANGED
+        /** Files grew, appeared or vanished. */
+        CHANGED,
+        /** Files were also overwritten in place. */
+        REWRITTEN;
+
+        boolean hasChanged() {
+            return this == CHANGED || this == REWRITTEN;
+        }
     }
 
     /** How many of its changed databases are in a dump of this run. */
@@ -46,7 +55,7 @@ record CopyFacts(
 
     /** Whether its own files may be from different times. */
     boolean isLive() {
-        return protection.isEmpty() && (activity == Activity.CHANGED || activity == Activity.MAY_HAVE_CHANGED);
+        return protection.isEmpty() && (activity.hasChanged() || activity == Activity.MAY_HAVE_CHANGED);
     }
 
     /** The database to name. Prefers a server, so that its method is used even if another database shares its volume. */

@@ -208,6 +208,7 @@ final class PodCopy {
                 isRead ? copy.reading().tree().databaseFiles() : List.of(),
                 isRead ? copy.reading().tree().changedDatabases() : List.of(),
                 copy.planned().databaseByImage(),
+                MisplacedDatabase.of(copy, copies),
                 changing.contains(copy),
                 dump,
                 LiveCopies.areAccepted(copy.planned().claim(), users(copy)));
@@ -219,7 +220,7 @@ final class PodCopy {
         }
         CapturedTree tree = copy.reading().tree();
         if (!tree.changed().isEmpty()) {
-            return Activity.CHANGED;
+            return tree.rewritten().isEmpty() ? Activity.CHANGED : Activity.REWRITTEN;
         }
         return !tree.databaseFiles().isEmpty() && tree.youngBytes() > 0 && isUsed(copy)
                 ? Activity.MAY_HAVE_CHANGED
@@ -247,7 +248,11 @@ final class PodCopy {
     private void useOwnMethods() {
         var tried = new HashSet<Container>();
         for (VolumeCopy copy : copies) {
-            if (run.options().databaseCommands() && verdict(copy).isUnprotected()) {
+            Verdict verdict = verdict(copy);
+            // The dump of an idle server says nothing about the files of another program.
+            if (run.options().databaseCommands()
+                    && verdict.isUnprotected()
+                    && verdict.risk() != Verdict.Risk.REWRITTEN_FILES) {
                 try {
                     useFirst(servers(copy).stream()
                                     .filter(server -> tried.add(server.container()))
@@ -356,6 +361,20 @@ final class PodCopy {
                                 why,
                                 run.options().hooks())
                         .forEach(copy::warn);
+            case REWRITTEN_FILES -> {
+                copy.warn(
+                        why.message() == PauseMessage.PAUSE_OFF
+                                ? LocalizedMessage.of(DatabaseMessage.DATABASE_NOT_PAUSED)
+                                : LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                copy.warn(LocalizedMessage.of(
+                        DatabaseMessage.FILES_REWRITTEN,
+                        copy.reading().tree().rewritten().examples().getFirst(),
+                        LiveCopies.acceptCommand(claim)));
+            }
+            case MISPLACED_DATABASE ->
+                copy.warn(LocalizedMessage.of(
+                        DatabaseMessage.DATABASE_MISPLACED,
+                        verdict.database().orElseThrow().product()));
             case OMITTED_FROM_DUMP -> {
                 if (why.message() != PauseMessage.PAUSE_OFF) {
                     copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));

@@ -13,16 +13,25 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
     /** What the user has to be warned about. */
     enum Risk {
         NONE,
-        /** Its files are from different times, but those of no known database. */
+        /** Its files are from different times, but belong to no known database, and none was overwritten in place. */
         LIVE_FILES,
         /** The files of a database are from different times, and it has no dump. */
         LIVE_DATABASE,
         /** The same, but another database in the volume has one. */
-        OMITTED_FROM_DUMP
+        OMITTED_FROM_DUMP,
+        /** Files of an unknown program were overwritten in place. */
+        REWRITTEN_FILES,
+        /** The data of its database is elsewhere. */
+        MISPLACED_DATABASE
     }
 
     /** @param pod all volumes of its Pod, including this one */
     static Verdict of(CopyFacts copy, List<CopyFacts> pod) {
+        if (copy.misplaced().isPresent()) {
+            // As a live copy, it keeps its dump, and does not replace the last consistent one.
+            return new Verdict(
+                    Consistency.LIVE, copy.misplaced(), isExcused(copy) ? Risk.NONE : Risk.MISPLACED_DATABASE);
+        }
         boolean isSplit = copy.busyServers().anyMatch(server -> isSplit(server, pod));
         if (copy.isLive() || isSplit) {
             return new Verdict(Consistency.LIVE, copy.database(), riskOfLive(copy, isSplit || isTorn(copy)));
@@ -31,14 +40,21 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
         return new Verdict(copy.protection().orElse(plain), copy.database(), Risk.NONE);
     }
 
-    /** Whether its database changed during the copy, and nothing makes up for that. */
+    /** Whether it has no consistent copy of its database, and nothing makes up for that. */
     boolean isUnprotected() {
-        return risk == Risk.LIVE_DATABASE || risk == Risk.OMITTED_FROM_DUMP;
+        return risk != Risk.NONE && risk != Risk.LIVE_FILES;
+    }
+
+    private static boolean isExcused(CopyFacts copy) {
+        return copy.acceptsLive() || copy.dump() == DumpCoverage.ALL;
     }
 
     private static Risk riskOfLive(CopyFacts copy, boolean affectsDatabase) {
-        if (copy.acceptsLive() || copy.dump() == DumpCoverage.ALL) {
+        if (isExcused(copy)) {
             return Risk.NONE;
+        }
+        if (!affectsDatabase && copy.activity() == Activity.REWRITTEN) {
+            return Risk.REWRITTEN_FILES;
         }
         if (copy.dump() == DumpCoverage.SOME) {
             return affectsDatabase ? Risk.OMITTED_FROM_DUMP : Risk.NONE;
@@ -48,7 +64,7 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
 
     /** Whether the changed files belong to a database. If only the image shows one, all do. */
     private static boolean isTorn(CopyFacts copy) {
-        return copy.activity() == Activity.CHANGED
+        return copy.activity().hasChanged()
                 && (copy.databaseFiles().isEmpty()
                         ? copy.databaseByImage().isPresent()
                         : !copy.changedDatabases().isEmpty());

@@ -26,7 +26,11 @@ public sealed interface Database permits DatabaseServer, Sqlite, RecognizedDatab
             case REDIS -> new RecognizedDatabase(kind, "(redis|valkey)(-cluster|-stack(-server)?)?|keydb");
             case ELASTICSEARCH -> new RecognizedDatabase(kind, "elasticsearch|opensearch");
             case CLICKHOUSE -> new RecognizedDatabase(kind, "clickhouse(-server)?");
-            case SQL_SERVER, ROCKSDB -> new RecognizedDatabase(kind, "");
+            case ETCD -> new RecognizedDatabase(kind, "etcd");
+            case PROMETHEUS -> new RecognizedDatabase(kind, "prometheus");
+            case RABBITMQ -> new RecognizedDatabase(kind, "rabbitmq");
+            case MINIO -> new RecognizedDatabase(kind, "minio");
+            case SQL_SERVER, ROCKSDB, LMDB -> new RecognizedDatabase(kind, "");
         };
     }
 

@@ -14,6 +14,8 @@ public enum DatabaseMessage implements Message {
     DATABASE_NOT_DUMPED,
     DATABASE_NOT_PAUSED,
     DATABASE_WITHOUT_COMMAND,
+    DATABASE_MISPLACED,
+    FILES_REWRITTEN,
     DUMP_NOT_ALLOWED,
     DUMP_NO_READY_POD,
     DUMP_FAILED,
@@ -57,7 +59,8 @@ public enum DatabaseMessage implements Message {
                         DATABASE_NOT_DUMPED,
                         DATABASE_NOT_PAUSED,
                         DATABASE_WITHOUT_COMMAND,
-                        DUMP_OMITS_DATABASE)
+                        DUMP_OMITS_DATABASE,
+                        FILES_REWRITTEN)
                 .map(Message::code)
                 .anyMatch(warning.code()::equals);
     }

@@ -1,10 +1,13 @@
 package dev.jangada.volumes.database;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.Pods;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A database that Jangada can back up, load and check with the programs in its container. */
@@ -15,6 +18,19 @@ public sealed interface DatabaseServer extends Database permits Postgresql, Dump
                 .map(Database::of)
                 .filter(Database::hasOwnMethod)
                 .map(DatabaseServer.class::cast);
+    }
+
+    /** The server that a container of a Pod runs now. Jobs and toolboxes use the same images only for their clients. */
+    static Optional<Database> runningIn(JsonNode pod, JsonNode container) {
+        boolean isReady = pod.at("/status/containerStatuses")
+                .valueStream()
+                .anyMatch(status -> status.path("name").equals(container.path("name"))
+                        && status.path("ready").asBoolean());
+        boolean hasDefaultCommand = container.path("command").isEmpty()
+                && container.at("/args/0").asText("-").matches("-.*|postgres|mysqld|mariadbd|mongod");
+        boolean serves = hasDefaultCommand || container.has("ports") || container.has("readinessProbe");
+        return Database.ofImage(Pods.imageName(container))
+                .filter(database -> database.hasOwnMethod() && isReady && serves);
     }
 
     /**

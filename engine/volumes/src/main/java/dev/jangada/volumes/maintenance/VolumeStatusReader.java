@@ -11,6 +11,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
+import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRun;
@@ -118,7 +119,8 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
             unprotected.put(
                     name,
                     volume.warnings().stream()
-                            .filter(warning -> warning.code().equals(PauseMessage.NOT_PAUSED.code()))
+                            .filter(warning -> warning.code().equals(PauseMessage.NOT_PAUSED.code())
+                                    || warning.code().equals(DatabaseMessage.DATABASE_MISPLACED.code()))
                             .findFirst()
                             .map(Remark::localized));
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param bytes their total size
  * @param pause how long its Pod was frozen, even if in vain
  * @param database the product whose files it has, or of which it is a built-in dump
- * @param isUnprotected whether that database changed while it was copied, has no dump, and the user has not accepted that
+ * @param isUnprotected whether it has neither a consistent copy nor a dump of its database, which may be an unknown one, and the user has not accepted that
  */
 public record VolumeSummary(
         VolumeName name,

@@ -28,7 +28,7 @@ class VerdictTest {
         for (Activity activity : Activity.values()) {
             for (List<DatabaseFile> files : CONTENTS) {
                 for (List<DatabaseFile> changed : CONTENTS) {
-                    if (files.containsAll(changed) && (changed.isEmpty() || activity == Activity.CHANGED)) {
+                    if (files.containsAll(changed) && (changed.isEmpty() || activity.hasChanged())) {
                         add(activity, files, changed);
                     }
                 }
@@ -42,7 +42,15 @@ class VerdictTest {
                 for (int bits = 0; bits < 8; bits++) {
                     Optional<Database> image = Database.ofImage((bits & 1) == 0 ? "nginx" : "redis");
                     all.add(new CopyFacts(
-                            activity, protection, files, changed, image, (bits & 2) != 0, dump, (bits & 4) != 0));
+                            activity,
+                            protection,
+                            files,
+                            changed,
+                            image,
+                            Optional.empty(),
+                            (bits & 2) != 0,
+                            dump,
+                            (bits & 4) != 0));
                 }
             }
         }
@@ -58,13 +66,34 @@ class VerdictTest {
 
     @Test
     void aDatabaseThatChangedNeedsAPauseABackupModeADumpOrConsent() {
-        assertThat(all).hasSize(1512).allMatch(copy -> {
+        assertThat(all).hasSize(2160).allMatch(copy -> {
             boolean isKnownByImage =
                     copy.databaseFiles().isEmpty() && copy.databaseByImage().isPresent();
-            boolean hasChanged =
-                    !copy.changedDatabases().isEmpty() || (isKnownByImage && copy.activity() == Activity.CHANGED);
+            boolean hasChanged = copy.activity() == Activity.REWRITTEN
+                    || !copy.changedDatabases().isEmpty()
+                    || (isKnownByImage && copy.activity() == Activity.CHANGED);
             return alone(copy).isUnprotected()
                     == (hasChanged && copy.protection().isEmpty() && !isExcused(copy));
+        });
+    }
+
+    @Test
+    void noPauseOrSnapshotProtectsAServerWhoseDataIsElsewhere() {
+        Optional<Database> server = Database.ofImage("mysql");
+        assertThat(all).allMatch(copy -> {
+            Verdict verdict = alone(new CopyFacts(
+                    copy.activity(),
+                    copy.protection(),
+                    copy.databaseFiles(),
+                    copy.changedDatabases(),
+                    server,
+                    server,
+                    copy.isChanging(),
+                    copy.dump(),
+                    copy.acceptsLive()));
+            return verdict.consistency() == Consistency.LIVE
+                    && verdict.database().equals(server)
+                    && verdict.isUnprotected() != isExcused(copy);
         });
     }
 
@@ -74,7 +103,7 @@ class VerdictTest {
             Consistency plain = switch (copy.activity()) {
                 case SNAPSHOT -> Consistency.SNAPSHOT;
                 case UNCHANGED -> Consistency.UNCHANGED;
-                case MAY_HAVE_CHANGED, CHANGED -> Consistency.LIVE;
+                case MAY_HAVE_CHANGED, CHANGED, REWRITTEN -> Consistency.LIVE;
             };
             return alone(copy).consistency() == copy.protection().orElse(plain);
         });

@@ -2,8 +2,10 @@ package dev.jangada.volumes.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.cluster.exec.ExecResult;
+import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -37,6 +39,11 @@ class DatabaseTest {
             ClickHouse,               clickhouse-server, store/a/b/format_version.txt store/a/b/all_1_1_0/data.bin
             SQL Server,               '',                data/master.mdf data/mastlog.ldf
             RocksDB/LevelDB,          '',                MANIFEST-000005 CURRENT 000004.log
+            etcd,                     etcd,              member/wal/0000000000000000-0000000000000000.wal member/wal/0.tmp member/snap/db
+            LMDB,                     '',                data.mdb lock.mdb
+            Prometheus,               prometheus,        queries.active lock wal/00000000 chunks_head/000001
+            RabbitMQ,                 rabbitmq,          mnesia/rabbit@a/cluster_nodes.config mnesia/rabbit@a/schema.DAT
+            MinIO,                    minio,             .minio.sys/ .minio.sys/format.json bucket/photo.jpg/xl.meta
             SQLite,                   '',                app.db-wal app.db-shm uploads-wal/
             """)
     void isRecognizedByItsFilesAndItsImage(String title, String image, String paths) {
@@ -46,6 +53,26 @@ class DatabaseTest {
 
         assertThat(found.map(kind -> Database.of(kind).product())).containsExactly(title);
         assertThat(Database.ofImage(image).map(Database::product).orElse("")).isEqualTo(image.isEmpty() ? "" : title);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "image": "postgres:17"                                            | true  | true
+            "image": "postgres:17"                                            | false | false
+            "image": "mariadb", "args": ["--port=3307"]                       | true  | true
+            "image": "mongo", "command": ["/setup.sh"], "ports": [{}]         | true  | true
+            "image": "postgres:17", "command": ["sh"], "readinessProbe": {}   | true  | true
+            "image": "postgres:17", "command": ["sleep", "infinity"]          | true  | false
+            "image": "postgres:17", "args": ["pg_dump", "-f", "/backup/dump"] | true  | false
+            "image": "redis"                                                  | true  | false
+            """)
+    void aServerIsToldFromAClientWithItsImage(String fields, boolean isReady, boolean isServer) throws IOException {
+        JsonNode pod = Json.mapper().readTree("""
+                {"spec": {"containers": [{"name": "db", %s}]},
+                 "status": {"containerStatuses": [{"name": "other", "ready": true}, {"name": "db", "ready": %s}]}}""".formatted(fields, isReady));
+
+        assertThat(DatabaseServer.runningIn(pod, pod.at("/spec/containers/0")).isPresent())
+                .isEqualTo(isServer);
     }
 
     @Test

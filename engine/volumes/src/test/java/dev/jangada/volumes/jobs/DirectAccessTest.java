@@ -39,7 +39,7 @@ final class DirectAccessTest {
             var none = new PathSample(0, List.of());
             var captured = new Reply.Captured(
                     new CaptureTask.Result(
-                            new CapturedTree(root, "", 0, 0, 0, none, none, none, none, none, List.of(), 0), 0),
+                            new CapturedTree(root, "", 0, 0, 0, none, none, none, none, none, none, List.of(), 0), 0),
                     List.of(Id.of(new byte[1])));
 
             assertThatThrownBy(() -> access.requireStored(captured, "node1"))
