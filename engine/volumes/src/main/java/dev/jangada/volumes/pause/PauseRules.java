@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record PauseRules(Optional<Duration> maxPause) {
 
-    private static final String OPT_OUT_ANNOTATION = "jangada.dev/pause";
+    private static final String PAUSE_ANNOTATION = "jangada.dev/pause";
 
     private static final int DEFAULT_GRACE_SECONDS = 30;
 
@@ -38,9 +38,9 @@ public record PauseRules(Optional<Duration> maxPause) {
     private static final Pattern SYSTEM_NAMESPACE = Pattern.compile(
             "kube-system|rook-ceph|longhorn-system|openebs|piraeus-datastore|portworx|(calico|tigera|cilium|metallb)(-.*)?");
 
-    /** Servers that others depend on, and that can run without privileges. etcd elects a new leader after one second. */
+    /** Servers that others depend on, and that can run without privileges. */
     private static final Pattern SYSTEM_IMAGE = Pattern.compile(
-            "jangada|etcd|kine|kube-apiserver|k3s|k0s|coredns|ceph|minio|seaweedfs|garage|versitygw|rest-server|.*(nfs|ganesha|gluster|samba).*");
+            "jangada|kine|kube-apiserver|k3s|k0s|coredns|ceph|minio|seaweedfs|garage|versitygw|rest-server|.*(nfs|ganesha|gluster|samba).*");
 
     /**
      * A Pod that may be paused.
@@ -84,10 +84,17 @@ public record PauseRules(Optional<Duration> maxPause) {
         }
         JsonNode pod = writers.getFirst();
         String name = VolumeApi.name(pod);
-        requireNoOptOut("PVC", claim);
-        requireNoOptOut("Pod", pod);
+        boolean claimConsents = consents("PVC", claim);
+        boolean hasConsent = consents("Pod", pod) || claimConsents;
         if (isSystem(pod)) {
             throw refusal(PauseMessage.PAUSE_SYSTEM_POD, name);
+        }
+        if (!hasConsent && needsConsent(pod)) {
+            throw refusal(
+                    PauseMessage.PAUSE_NEEDS_CONSENT,
+                    name,
+                    "kubectl annotate pvc -n %s %s %s=true"
+                            .formatted(VolumeApi.namespace(claim), VolumeApi.name(claim), PAUSE_ANNOTATION));
         }
         if (hasHooks) {
             throw refusal(PauseMessage.PAUSE_HAS_HOOKS, name);
@@ -143,31 +150,40 @@ public record PauseRules(Optional<Duration> maxPause) {
                 .dividedBy(2);
     }
 
-    /** Any value but "true" opts out, so that a misspelled one does no harm. */
-    private static void requireNoOptOut(String kind, JsonNode object) {
-        String value = UserText.trimmed(VolumeApi.annotation(object, OPT_OUT_ANNOTATION));
+    /** Whether the annotation is "true". Any other value refuses the pause, so that a misspelled one does no harm. */
+    private static boolean consents(String kind, JsonNode object) {
+        String value = UserText.trimmed(VolumeApi.annotation(object, PAUSE_ANNOTATION));
         if (!value.isEmpty() && !OnOff.parse(value).orElse(false)) {
             throw refusal(
                     PauseMessage.PAUSE_OPTED_OUT,
                     kind,
                     VolumeApi.name(object),
-                    OPT_OUT_ANNOTATION + "=" + CommandResult.printable(value));
+                    PAUSE_ANNOTATION + "=" + CommandResult.printable(value));
         }
+        return !value.isEmpty();
     }
 
+    /** Whether the cluster or the backup may depend on it. */
     private static boolean isSystem(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         return SYSTEM_NAMESPACE.matcher(VolumeApi.namespace(pod)).matches()
                 || spec.path("priorityClassName").asText().startsWith("system-")
-                || spec.path("hostNetwork").asBoolean()
-                || spec.path("hostPID").asBoolean()
+                // It mounts volumes for other Pods.
+                || spec.findValuesAsText("mountPropagation").contains("Bidirectional")
                 || !VolumeApi.annotation(pod, "kubernetes.io/config.mirror").isEmpty()
-                || pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
                 || VolumeApi.label(pod, "app.kubernetes.io/name").equals("jangada")
                 || VolumeApi.name(pod).equals(HostScript.MACHINE)
-                || Pods.containers(pod)
-                        .anyMatch(container ->
-                                SYSTEM_IMAGE.matcher(Pods.imageName(container)).matches())
+                || Pods.containers(pod).map(Pods::imageName).anyMatch(SYSTEM_IMAGE.asMatchPredicate());
+    }
+
+    /** Whether it looks like a system Pod, as some applications do. */
+    private static boolean needsConsent(JsonNode pod) {
+        JsonNode spec = pod.path("spec");
+        return spec.path("hostNetwork").asBoolean()
+                || spec.path("hostPID").asBoolean()
+                || pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
+                // By default, it elects a new leader after one second.
+                || Pods.containers(pod).map(Pods::imageName).anyMatch("etcd"::equals)
                 // An init container that has set a sysctl, as Elasticsearch has one, no longer runs.
                 || Stream.concat(
                                 spec.path("containers").valueStream(),

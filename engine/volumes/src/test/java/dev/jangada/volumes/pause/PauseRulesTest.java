@@ -98,11 +98,12 @@ class PauseRulesTest {
         /metadata                   | 'namespace': 'rook-ceph'                                              | PAUSE_SYSTEM_POD
         /metadata                   | 'annotations': {'kubernetes.io/config.mirror': 'x'}                   | PAUSE_SYSTEM_POD
         /metadata                   | 'labels': {'app.kubernetes.io/name': 'jangada'}                       | PAUSE_SYSTEM_POD
-        /metadata                   | 'ownerReferences': [{'kind': 'DaemonSet'}]                            | PAUSE_SYSTEM_POD
+        /metadata                   | 'ownerReferences': [{'kind': 'DaemonSet'}]                            | PAUSE_NEEDS_CONSENT
         /spec                       | 'priorityClassName': 'system-node-critical'                           | PAUSE_SYSTEM_POD
-        /spec                       | 'hostNetwork': true                                                   | PAUSE_SYSTEM_POD
-        /spec/containers/0          | 'securityContext': {'privileged': true}                               | PAUSE_SYSTEM_POD
-        /spec/containers/0          | 'image': 'example.org:5000/coreos/etcd:v3.5@sha256:00'                | PAUSE_SYSTEM_POD
+        /spec/containers/0          | 'volumeMounts': [{'name': 'v', 'mountPropagation': 'Bidirectional'}]  | PAUSE_SYSTEM_POD
+        /spec                       | 'hostNetwork': true                                                   | PAUSE_NEEDS_CONSENT
+        /spec/containers/0          | 'securityContext': {'privileged': true}                               | PAUSE_NEEDS_CONSENT
+        /spec/containers/0          | 'image': 'example.org:5000/coreos/etcd:v3.5@sha256:00'                | PAUSE_NEEDS_CONSENT
         /spec/containers/0          | 'image': 'registry.k8s.io/sig-storage/nfs-provisioner:v4'             | PAUSE_SYSTEM_POD
         /metadata                   | 'annotations': {'jangada.dev/pause': ' False '}                       | PAUSE_OPTED_OUT
         /metadata                   | 'annotations': {'jangada.dev/pause': 'flase'}                         | PAUSE_OPTED_OUT
@@ -112,8 +113,12 @@ class PauseRulesTest {
         /spec/containers/0          | 'livenessProbe': {'exec': {}, 'failureThreshold': 1}                  | PAUSE_STRICT_PROBE
         /spec/containers/0          | 'volumeMounts': [{'name': 'v', 'readOnly': true}]                     | PAUSE_WITHOUT_WRITER
         """)
-    void somePodsAreNeverPaused(String pointer, String fields, PauseMessage why) {
+    void somePodsArePausedOnlyWithConsentOrNever(String pointer, String fields, PauseMessage why) {
         assertThat(obstacle(pod(pointer, fields))).contains(why);
+
+        claim.withObject("/metadata/annotations").put("jangada.dev/pause", "True");
+        assertThat(obstacle(pod(pointer, fields)))
+                .isEqualTo(Optional.of(why).filter(_ -> why != PauseMessage.PAUSE_NEEDS_CONSENT));
     }
 
     @Test
@@ -123,7 +128,7 @@ class PauseRulesTest {
         assertThat(obstacle(pod(
                         "/spec",
                         "'initContainers': [{'restartPolicy': 'Always', 'securityContext': {'privileged': true}}]")))
-                .contains(PauseMessage.PAUSE_SYSTEM_POD);
+                .contains(PauseMessage.PAUSE_NEEDS_CONSENT);
     }
 
     @Test
