@@ -451,6 +451,9 @@ final class DatabasesTest {
         sql("scans", """
                 CREATE DATABASE archive; USE archive; CREATE TABLE scans (id INT PRIMARY KEY, front LONGBLOB, back LONGBLOB);
                 INSERT INTO scans VALUES (1, REPEAT(RANDOM_BYTES(1000), 13000), REPEAT(RANDOM_BYTES(1000), 13000))""");
+        sql(
+                "scans",
+                "CREATE USER healthcheck@localhost IDENTIFIED BY \"old\"; GRANT SELECT ON archive.* TO clerk@localhost IDENTIFIED BY \"old\"");
         String state = "SELECT id, MD5(front), MD5(back), @@global.max_allowed_packet FROM archive.scans";
         String before = sql("scans", state);
         volumes(SLOW + ", databaseCommands: true, includeNamespaces: [scans]");
@@ -459,7 +462,15 @@ final class DatabasesTest {
         String[] load = {"volumes", "load", "scans/mariadb-0.pod", "--yes"};
 
         sql("scans", "DELETE FROM archive.scans");
+        sql("scans", "ALTER USER healthcheck@localhost IDENTIFIED BY \"new\"; DROP USER clerk@localhost");
         trial.succeeds(load);
+        assertThat(
+                        lab.exec(
+                                "scans",
+                                "mariadb-0",
+                                "MYSQL_PWD=new mariadb -u healthcheck -Ne 'SELECT 0'; MYSQL_PWD=old mariadb -u clerk -Ne 'SELECT id FROM archive.scans'"))
+                .as("existing accounts stay, and missing ones return")
+                .isEqualTo("0\n1\n");
         assertThat(sql("scans", state)).isEqualTo(before).endsWith("\t16777216\n");
 
         sql("scans", "SET GLOBAL tx_read_only = 1");

@@ -14,6 +14,7 @@ import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +153,7 @@ public final class LoadableDump {
             int count;
             try {
                 count = dump.read(buffer);
-            } catch (IOException | Problem unreadable) {
+            } catch (IOException | UncheckedIOException | Problem unreadable) {
                 // The command would wait for the rest.
                 session.close();
                 return false;

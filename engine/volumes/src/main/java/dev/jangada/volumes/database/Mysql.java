@@ -5,6 +5,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -54,11 +55,13 @@ record Mysql() implements DumpedServer {
     public List<DumpPart> parts(DumpFile dump) throws IOException {
         try (InputStream in = dump.open()) {
             var packet = new MysqlPacketSize();
-            long bytes = in.transferTo(packet);
+            long bytes = new MysqlAccounts(in).transferTo(packet);
             if (!packet.isLoadable()) {
                 throw new Problem(ExitCode.REFUSED, DatabaseMessage.LOAD_ROW_TOO_LARGE, dump.name());
             }
-            return List.of(new DumpPart(whole -> whole, bytes, Long.toString(packet.bytes())));
+            return List.of(new DumpPart(MysqlAccounts::new, bytes, Long.toString(packet.bytes())));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

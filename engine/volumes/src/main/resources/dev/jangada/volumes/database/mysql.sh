@@ -9,7 +9,7 @@ log_in_to_mysql() {
   current=$(cat /etc/mysql/mysql-users-secret/root 2>/dev/null)
   # These may name a Service that leads to another replica.
   unset MYSQL_HOST MARIADB_HOST
-  for MYSQL_PWD in "$(first_of MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD)" "$current" ''; do
+  for MYSQL_PWD in "$(first_of MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD MARIADB_MASTER_ROOT_PASSWORD MYSQL_MASTER_ROOT_PASSWORD)" "$current" ''; do
     export MYSQL_PWD
     answer=$("$client" -u root -e 'SELECT 1' 2>&1 </dev/null) && return
   done
@@ -24,7 +24,7 @@ ask_mysql() {
 }
 
 # A row can be longer in a dump than the server's max_allowed_packet; $1 is what this dump needs. A session keeps the limit with which
-# it began, so its first statement puts the setting back: later, the load may be killed, or may have changed the password.
+# it began, so its first statement puts the setting back: later, the load may be killed.
 # shellcheck disable=SC2317,SC2329 # load calls it.
 into_mysql() {
   needed=$1
