@@ -44,7 +44,7 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "PVC", descriptionKey = "volumes.restore.pvc")
+    @Parameters(paramLabel = "PVC", arity = "0..*", descriptionKey = "volumes.restore.pvc")
     private List<String> pvcs = new ArrayList<>();
 
     @Option(names = "--workload", paramLabel = "NAME", descriptionKey = "volumes.restore.workload")

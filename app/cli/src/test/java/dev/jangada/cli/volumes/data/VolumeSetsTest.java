@@ -30,12 +30,6 @@ class VolumeSetsTest {
 
     private static final String NAMESPACE = """
         {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}""";
-    private static final String PVC = """
-        {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
-         "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
-    private static final String VOLUME = """
-        {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
-         "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""";
     private static final String WORKLOAD = """
         {"apiVersion":"apps/v1","kind":"%s","metadata":{"name":"%s","namespace":"shop",
           "annotations":{"meta.helm.sh/release-name":"%s","meta.helm.sh/release-namespace":"shop"}},
@@ -53,7 +47,12 @@ class VolumeSetsTest {
         cluster = ControlPlane.start();
         var objects = new ArrayList<>(List.of(NAMESPACE));
         for (String name : List.of("cache", "data-db-0", "data-db-1", "data-db-read-0", "pages", "uploads")) {
-            objects.addAll(List.of(VOLUME.formatted(name), PVC.formatted(name)));
+            objects.add("""
+                {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
+                 "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""".formatted(name));
+            objects.add("""
+                {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
+                 "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""".formatted(name));
         }
         objects.add(WORKLOAD.formatted("StatefulSet", "db", "store", TEMPLATE, "cache"));
         objects.add(WORKLOAD.formatted("StatefulSet", "db-read", "other", TEMPLATE, "cache"));
