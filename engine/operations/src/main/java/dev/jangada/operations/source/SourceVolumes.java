@@ -226,6 +226,7 @@ public record SourceVolumes(
             volume.lineage().holds().stream()
                     .filter(Hold::needsAttention)
                     .forEach(hold -> holds.copy(hold)
+                            .or(() -> holds.before(hold).findFirst())
                             .ifPresent(good -> warnings.add(new Problem(
                                     ExitCode.DONE,
                                     SourceMessage.VOLUME_DATA_HELD,

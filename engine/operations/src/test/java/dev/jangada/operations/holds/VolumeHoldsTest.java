@@ -272,6 +272,10 @@ final class VolumeHoldsTest {
 
         backUp(Map.of());
         assertThat(nights.volumes()).containsExactly("data@0", "data@3");
+        var warnings = new ArrayList<Problem>();
+        var _ = SourceVolumes.find(nights.cluster().moments(), nights.repository(), SourceName.StoredBackup.LATEST)
+                .require(new VolumeName("shop", name), warnings::add);
+        assertThat(warnings).singleElement().asString().contains("less than a tenth");
 
         accept("shop/data");
         backUp(Map.of());

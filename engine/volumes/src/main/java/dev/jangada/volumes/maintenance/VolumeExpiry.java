@@ -157,15 +157,17 @@ record VolumeExpiry(
                 continue;
             }
             boolean refuses = hold.until().isEmpty();
-            Optional<VolumeBackup> copy = holds.copy(hold);
-            Optional<VolumeBackup> before = copy.filter(isPartial.negate()).isPresent()
-                    ? Optional.empty()
-                    : holds.before(hold).filter(isPartial.negate()).findFirst();
-            copy.ifPresent(volume -> entries.add(entry(volume, new KeepReason.Held(hold), refuses)));
-            copy.or(() -> before)
-                    .flatMap(volume -> holds.lastWritten(volume.name()))
-                    .ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
-            before.ifPresent(volume -> entries.add(entry(volume, Volume.BEFORE_HELD, refuses)));
+            Optional<VolumeBackup> named = holds.copy(hold);
+            named.or(() -> holds.before(hold).findFirst()).ifPresent(copy -> {
+                entries.add(entry(copy, named.isPresent() ? new KeepReason.Held(hold) : Volume.BEFORE_HELD, refuses));
+                holds.lastWritten(copy.name()).ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
+                if (isPartial.test(copy)) {
+                    holds.before(hold)
+                            .filter(isPartial.negate())
+                            .findFirst()
+                            .ifPresent(whole -> entries.add(entry(whole, Volume.BEFORE_HELD, refuses)));
+                }
+            });
         }
         return entries;
     }
