@@ -19,6 +19,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the existing PVCs of one namespace that a restore overwrites, and makes its plan. */
 final class OverwriteDraft {
@@ -51,22 +53,26 @@ final class OverwriteDraft {
     }
 
     /**
-     * The PVCs of a set that are restored. Unless they are named, those that the source lacks are left out, such as an excluded cache.
+     * The PVCs of a set that are restored. Unless they are named, these are the ones that the newest backup among them has read: an older
+     * copy may be from before a PVC was excluded.
      *
-     * @throws Problem if it lacks only some replicas of a StatefulSet
+     * @throws Problem if that backup lacks only some replicas of a StatefulSet
      */
     List<String> select(VolumeSet set) {
         List<String> all = set.in(pvcs, namespace);
-        // Data that was stored and is lost must fail the restore.
-        Set<VolumeName> lost = volumes.missing();
-        List<String> stored = all.stream()
-                .filter(pvc -> hasBackup(pvc) || lost.contains(new VolumeName(namespace, pvc)))
-                .toList();
-        if (set instanceof VolumeSet.Named || stored.isEmpty() || stored.equals(all)) {
+        Optional<Origin> newest = all.stream()
+                .flatMap(pvc -> volumes.find(new VolumeName(namespace, pvc)).stream())
+                .max(Comparator.comparing(VolumeBackup::time))
+                .map(VolumeBackup::origin);
+        if (set instanceof VolumeSet.Named || newest.isEmpty()) {
             return all;
         }
+        List<String> read = readBy(newest.get());
+        List<String> stored = all.stream().filter(read::contains).toList();
         for (KubeObject workload : pvcs.workloads()) {
-            List<String> lacking = withoutBackup(pvcs.otherReplicas(workload, stored));
+            List<String> lacking = pvcs.otherReplicas(workload, stored).stream()
+                    .filter(all::contains)
+                    .toList();
             if (!lacking.isEmpty()) {
                 throw new Problem(
                         ExitCode.REFUSED,
@@ -76,8 +82,31 @@ final class OverwriteDraft {
                         command(stored));
             }
         }
-        notes.add(Reason.of(RestoreMessage.DATA_SET_INCOMPLETE, String.join(", ", withoutBackup(all))));
+        note(RestoreMessage.DATA_SET_INCOMPLETE, all.stream().filter(pvc -> !stored.contains(pvc)));
+        note(
+                RestoreMessage.DATA_SET_NOT_BOUND,
+                read.stream()
+                        .filter(pvc -> !pvcs.all().contains(pvc)
+                                && (set instanceof VolumeSet.OfNamespace || pvcs.isMountedWith(pvc, stored))));
         return stored;
+    }
+
+    /** Includes the PVCs whose data is lost, so that they fail the restore. */
+    private List<String> readBy(Origin run) {
+        Stream<VolumeName> stored = volumes.all().values().stream()
+                .filter(backup -> backup.hasFiles() && backup.origin().equals(run))
+                .map(VolumeBackup::name);
+        return Stream.concat(stored, volumes.missing().stream())
+                .filter(name -> name.namespace().equals(namespace))
+                .map(VolumeName::name)
+                .toList();
+    }
+
+    private void note(RestoreMessage message, Stream<String> some) {
+        String names = some.collect(Collectors.joining(", "));
+        if (!names.isEmpty()) {
+            notes.add(Reason.of(message, names));
+        }
     }
 
     void add(VolumeBackup backup, String pvc, PlannedData data) {
@@ -123,7 +152,9 @@ final class OverwriteDraft {
     private void noteOtherReplicas(KubeObject workload) {
         List<String> others = pvcs.otherReplicas(
                 workload, overwrites.stream().map(each -> each.to().name()).toList());
-        List<String> lacking = withoutBackup(others);
+        List<String> lacking = others.stream()
+                .filter(pvc -> volumes.find(new VolumeName(namespace, pvc)).isEmpty())
+                .toList();
         String name = workload.key().path();
         if (!lacking.isEmpty()) {
             notes.add(Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, MissingVolumes.some(lacking)));
@@ -134,14 +165,6 @@ final class OverwriteDraft {
                     MissingVolumes.some(others),
                     command(List.of("--workload", "statefulset/" + workload.name()))));
         }
-    }
-
-    private boolean hasBackup(String pvc) {
-        return volumes.find(new VolumeName(namespace, pvc)).isPresent();
-    }
-
-    private List<String> withoutBackup(List<String> some) {
-        return some.stream().filter(pvc -> !hasBackup(pvc)).toList();
     }
 
     private String command(List<String> what) {

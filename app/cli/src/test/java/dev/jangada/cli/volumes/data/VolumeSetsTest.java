@@ -41,6 +41,7 @@ class VolumeSetsTest {
     private ControlPlane cluster;
     private StoredVolumes stored;
     private String withOneReplica;
+    private String withTheOtherReplica;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
@@ -61,8 +62,16 @@ class VolumeSetsTest {
         objects.forEach(object -> cluster.apply(BackupFixture.json(object)));
         stored = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         stored.fixture().init();
-        withOneReplica = backUp(2, "shop/data-db-0", "shop/pages");
-        var _ = backUp(1, "shop/data-db-0", "shop/data-db-1", "shop/data-db-read-0", "shop/uploads");
+        withOneReplica = backUp(3, "shop/data-db-0", "shop/pages");
+        withTheOtherReplica = backUp(2, "shop/data-db-1");
+        var _ = backUp(
+                1,
+                "shop/data-db-0",
+                "shop/data-db-1",
+                "shop/data-db-2",
+                "shop/deleted",
+                "shop/data-db-read-0",
+                "shop/uploads");
         cluster.kubectl("wait", "pvc", "--all", "-n", "shop", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
     }
 
@@ -90,11 +99,11 @@ class VolumeSetsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --workload=db                   | data-db-0 data-db-1                              | because this backup lacks them: cache
-        --workload=sts/db               | data-db-0 data-db-1                              | are replaced
+        --workload=sts/db               | data-db-0 data-db-1                              | not bound or ephemeral: data-db-2.
         --workload=Deployments.apps/web | uploads                                          | are replaced
         --workload=web.statefulset      | pages                                            | are replaced
         --release=store                 | data-db-0 data-db-1 uploads                      | are replaced
-        --all                           | data-db-0 data-db-1 data-db-read-0 pages uploads | shop/pages is from an earlier backup
+        --all                           | data-db-0 data-db-1 data-db-read-0 uploads       | lacks them: cache, pages
         pvc/pages shop/uploads pages    | pages uploads                                    | may not fit together
         data-db-1                       | data-db-1                                        | volumes restore --workload statefulset/db -n shop
         """)
@@ -134,6 +143,7 @@ class VolumeSetsTest {
 
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.err()).containsIgnoringWhitespaces("lacks data-db-1", "volumes restore data-db-0 -n shop");
+        assertThat(plan(withTheOtherReplica, "--all").err()).containsIgnoringWhitespaces("lacks data-db-0");
         assertThat(plan(withOneReplica, "data-db-0").out()).containsIgnoringWhitespaces("this backup lacks data-db-1");
     }
 }

@@ -264,6 +264,9 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
                 .containsExactlyInAnyOrder(
                         RestoreMessage.DATA_SET_FAILED, RestoreMessage.DATA_FAILED, RestoreMessage.DATA_SET_FAILED);
         assertThat(activeWorkloads("set")).isZero();
+        assertThat(planOverwrite("set", SET, List.of()).header().obstacles())
+                .containsExactly(Reason.of(
+                        RestoreMessage.DATA_SET_BEGUN, Restoring.folder(plan).id(), "data-db-0"));
 
         files.contents.put(volumes.getFirst(), "changed by a Pod");
         assertThat(DataResult.of(apply(plan, live)).volumes()).isEqualTo(3);
@@ -284,6 +287,22 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
                     .map(Reason::message)
                     .containsExactly(RestoreMessage.DATA_SET_BLOCKED);
         }
+    }
+
+    @Test
+    void aSetStartsAgainWithoutAPvcThatWasDeletedAfterAFailure() {
+        List<String> volumes = replicatedApplication("gone");
+        Plan plan = planOverwrite("gone", SET, List.of());
+        files.whileWriting = FULL_DISK;
+        assertThat(reasons(apply(plan, live))).contains(RestoreMessage.DATA_FAILED);
+        files.whileWriting = () -> {};
+        api.delete("/api/v1/namespaces/gone/persistentvolumeclaims/data-db-1");
+        until(() -> !names("gone", "persistentvolumeclaims").contains("data-db-1"), "the PVC is gone");
+
+        assertThat(undo(plan).failures()).isEmpty();
+
+        assertThat(files.contents).containsEntry(volumes.getFirst(), CURRENT);
+        assertThat(activeWorkloads("gone")).isEqualTo(2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +84,13 @@ public final class PvcSets {
                 some.stream().map(template).flatMap(Optional::stream).collect(Collectors.toSet());
         return names(pvc -> !some.contains(pvc.name())
                 && template.apply(pvc.name()).filter(templates::contains).isPresent());
+    }
+
+    /** Whether a workload mounts a PVC, which need not exist, and also one of some others. */
+    public boolean isMountedWith(String pvc, Collection<String> others) {
+        return workloads().stream()
+                .anyMatch(workload ->
+                        PodTemplates.mounts(workload.tree(), pvc) && !Collections.disjoint(of(workload), others));
     }
 
     private List<String> names(Predicate<KubeObject> wanted) {

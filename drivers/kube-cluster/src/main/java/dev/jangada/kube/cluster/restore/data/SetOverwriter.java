@@ -53,9 +53,10 @@ public final class SetOverwriter {
         untilFailure(pending, VolumeOverwriter::prepare);
         untilFailure(pending, VolumeOverwriter::stop);
         untilFailure(pending, VolumeOverwriter::awaitStopped);
+        // A quota or a node may allow only one helper Pod, and a killed run has left one.
+        untilFailure(pending, VolumeOverwriter::unmount);
         untilFailure(pending, volume -> {
             volume.write();
-            // A quota or a node may allow only one helper Pod.
             if (!volume.equals(pending.getLast())) {
                 volume.unmount();
             }

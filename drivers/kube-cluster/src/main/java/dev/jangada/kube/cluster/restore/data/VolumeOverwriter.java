@@ -322,6 +322,9 @@ final class VolumeOverwriter {
     }
 
     void start() {
-        users.stopped().forEach(workload -> objects.update(workload.key(), users::start));
+        users.stopped()
+                .forEach(workload -> objects.update(
+                        workload.key(),
+                        tree -> users.start(tree, other -> objects.find(other).isPresent())));
     }
 }

@@ -178,13 +178,13 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
         DataMarks.annotations(workload).put(DataMarks.STOPPED_FOR, String.join(",", pvcs));
     }
 
-    /** Starts a workload in place, unless it waits for another PVC too. */
-    void start(ObjectNode workload) {
+    /** Starts a workload in place, unless it waits for another PVC that still exists. */
+    void start(ObjectNode workload, Predicate<ObjectKey> exists) {
         Set<String> pvcs = stoppedFor(workload);
         if (!pvcs.remove(pvc.name())) {
             return;
         }
-        if (pvcs.isEmpty()) {
+        if (pvcs.stream().noneMatch(other -> exists.test(new ObjectKey(pvc.groupKind(), pvc.namespace(), other)))) {
             DataMarks.annotations(workload).remove(DataMarks.STOPPED_FOR);
             WorkloadSuspension.resume(workload);
         } else {

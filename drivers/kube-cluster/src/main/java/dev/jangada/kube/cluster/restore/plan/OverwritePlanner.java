@@ -39,6 +39,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Plans to write backed-up files into the volumes of existing PVCs. The plan has one entry for each. */
@@ -78,10 +80,17 @@ public final class OverwritePlanner {
      */
     public Plan plan(
             RestoreFolder folder, String source, List<Overwrite> volumes, List<Reason> remarks, VolumeBackups backups) {
-        List<PlanEntry> entries = volumes.stream().map(this::entry).toList();
+        List<KubeObject> pvcs =
+                volumes.stream().map(volume -> boundPvc(volume.to())).toList();
+        List<PlanEntry> entries = IntStream.range(0, pvcs.size())
+                .mapToObj(i -> entry(volumes.get(i), pvcs.get(i)))
+                .toList();
         List<PlanEntry> written = entries.stream().filter(PlanEntry::writesData).toList();
         var notes = new ArrayList<>(List.of(Reason.of(RestoreMessage.OVERWRITES, source)));
         var obstacles = new ArrayList<>(obstacles(entries));
+        if (volumes.getFirst().data().savesCurrent()) {
+            unfinishedRestore(pvcs).ifPresent(obstacles::add);
+        }
         if (!written.isEmpty()) {
             notes.addAll(remarks);
             notes.addAll(backups.notes(written));
@@ -97,6 +106,20 @@ public final class OverwritePlanner {
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
+    }
+
+    /** Incomplete data is not saved, so the previous data of a set would be spread over two restores. */
+    private static Optional<Reason> unfinishedRestore(List<KubeObject> pvcs) {
+        List<KubeObject> begun = pvcs.stream()
+                .filter(pvc -> !DataMarks.incompleteSince(pvc).isEmpty())
+                .toList();
+        return begun.stream()
+                .findFirst()
+                .filter(_ -> begun.size() < pvcs.size())
+                .map(first -> Reason.of(
+                        RestoreMessage.DATA_SET_BEGUN,
+                        DataMarks.incompleteSince(first),
+                        begun.stream().map(KubeObject::name).collect(Collectors.joining(" "))));
     }
 
     /** No volume of a set is written while another one has an obstacle that the user can remove. */
@@ -140,14 +163,16 @@ public final class OverwritePlanner {
                 .filter(_ -> hasWritten);
     }
 
-    private PlanEntry entry(Overwrite volume) {
-        ObjectKey to = volume.to();
-        KubeObject pvc = target.kind(RestoredKinds.PVC)
+    private KubeObject boundPvc(ObjectKey to) {
+        return target.kind(RestoredKinds.PVC)
                 .flatMap(kind -> target.get(kind, to.namespace(), to.name()))
                 .filter(live ->
                         live.tree().at("/status/phase").asText().equals("Bound") && !DriftDetector.isTerminating(live))
                 .orElseThrow(() ->
                         new Problem(ExitCode.REFUSED, RestoreMessage.DATA_PVC_NOT_BOUND, to.path(), to.namespace()));
+    }
+
+    private PlanEntry entry(Overwrite volume, KubeObject pvc) {
         String incomplete = DataMarks.incompleteSince(pvc);
         // Some paths do not make an incomplete volume complete.
         return incomplete.isEmpty() || volume.data().paths().isEmpty()
