@@ -142,7 +142,7 @@ groups:
         annotations:
           summary: 'The database in {{ $labels.volume }} in {{ $labels.cluster }} is not protected'
           description: >-
-            It changed while it was copied, and has no dump. See what to do with "jangada status".
+            It has neither a consistent copy nor a dump. See what to do with "jangada status".
 
       - alert: JangadaVolumeDataDamaged
         expr: max by (cluster) (jangada_volumes_damaged) > 0

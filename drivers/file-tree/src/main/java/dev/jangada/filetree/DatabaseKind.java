@@ -19,7 +19,6 @@ public enum DatabaseKind {
     LMDB("LMDB", "data[.]mdb"),
     PROMETHEUS("Prometheus", "queries[.]active"),
     RABBITMQ("RabbitMQ", "cluster_nodes[.]config"),
-    MINIO("MinIO", "[.]minio[.]sys"),
     SQLITE("SQLite", "[^/]+(-wal|[.]db-journal|[.]sqlite3?)");
 
     /** How every SQLite database begins, whatever its name and journal mode. */
@@ -48,8 +47,7 @@ public enum DatabaseKind {
     public static Optional<DatabaseKind> ofName(String name, boolean isDirectory) {
         return ANY_NAME.matcher(name).matches()
                 ? Stream.of(values())
-                        .filter(kind ->
-                                name.matches(kind.names) && (!isDirectory || kind == POSTGRESQL || kind == MINIO))
+                        .filter(kind -> name.matches(kind.names) && (!isDirectory || kind == POSTGRESQL))
                         .findFirst()
                 : Optional.empty();
     }

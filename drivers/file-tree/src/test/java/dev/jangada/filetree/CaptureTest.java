@@ -161,6 +161,16 @@ final class CaptureTest {
         assertThat(tree.rewritten()).isEqualTo(isRewritten ? PathSample.NONE.plus("file") : PathSample.NONE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"date >>store,true", "date +%N 1<>store,false"})
+    void anUnknownStoreBesideABusyDatabaseIsNoticed(String change, boolean isAlone) {
+        String source = lab.newDirectory("mkdir db; seq 9999 | tee store >db/ibdata1");
+        FakeEventfulHost host = eventful().on("read", 0, 9, () -> lab.sh(source, "date +%N 1<>db/ibdata1; " + change));
+
+        assertThat(lab.backup(host.at(source), Optional.empty()).result().hasOnlyChanged(DatabaseKind.MYSQL))
+                .isEqualTo(isAlone);
+    }
+
     @Test
     void manyFilesOfOneDatabaseDoNotHideAnother() {
         String source = lab.newDirectory("touch $(seq -f %g.sqlite 30) ibdata1");

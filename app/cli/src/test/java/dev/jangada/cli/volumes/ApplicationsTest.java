@@ -161,7 +161,16 @@ final class ApplicationsTest {
     @Test
     void anUnknownStoreNeedsAPauseAndNoPauseHelpsADatabaseOutsideItsPvc(@TempDir Path folder) throws IOException {
         lab.installPostgres();
-        lab.apply("mixed", Postgres.manifest("local-path").replace("/var/lib/postgresql/data", "/mnt"));
+        // The emptyDir stands in for the VOLUME of the official image.
+        lab.apply(
+                "mixed",
+                Postgres.manifest("local-path")
+                        .replace(
+                                "{name: data, mountPath: /var/lib/postgresql/data}",
+                                "{name: data, mountPath: /var/lib/postgresql}\n            - {name: image, mountPath: /var/lib/postgresql/data}")
+                        .replace(
+                                "      containers:",
+                                "      volumes: [{name: image, emptyDir: {}}]\n      containers:"));
         startWriter("log", "date >>/data/file");
         startWriter("pages", "echo $RANDOM 1<>/data/file");
         lab.awaitReady("mixed", Postgres.POD);

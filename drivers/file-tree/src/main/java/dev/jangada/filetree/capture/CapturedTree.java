@@ -1,6 +1,7 @@
 package dev.jangada.filetree.capture;
 
 import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.repository.format.Node;
@@ -55,6 +56,19 @@ public record CapturedTree(
                 .filter(file ->
                         isUnknown || changed.examples().stream().anyMatch(path -> path.startsWith(file.prefix())))
                 .toList();
+    }
+
+    /** Whether no other database has changed, and no file was rewritten outside the directories of this one, as far as they are known. */
+    public boolean hasOnlyChanged(DatabaseKind kind) {
+        List<String> own = databaseFiles.stream()
+                .filter(file -> file.kind() == kind)
+                .map(DatabaseFile::prefix)
+                .toList();
+        boolean areKnown = !own.isEmpty() && databaseFiles.size() < MAX_DATABASE_FILES;
+        return changedDatabases().stream().allMatch(file -> file.kind() == kind)
+                && (!areKnown
+                        || rewritten.examples().stream()
+                                .allMatch(path -> own.stream().anyMatch(path::startsWith)));
     }
 
     /**

@@ -120,8 +120,12 @@ final class Rewrites {
     }
 
     /** Appending changes only the last chunk, unless the file becomes so large that it is cut in another way. */
-    private static boolean differs(Node first, Node second) {
-        if (second.size() <= first.size()) {
+    private boolean differs(Node first, Node second) {
+        if (second.size() < first.size()) {
+            // A log may have been rotated since.
+            return mapped.contains(first.inode());
+        }
+        if (second.size() == first.size()) {
             return !first.content().equals(second.content());
         }
         int whole = Math.min(first.content().size() - 1, second.content().size());

@@ -55,7 +55,7 @@ public final class VolumeMetrics {
         volumes.gaps().keySet().forEach(name -> out.sample(1, "volume", name));
         out.gauge(
                 "jangada_volume_unprotected",
-                "1 for each volume whose database changed while it was copied, and has no dump.");
+                "1 for each volume whose database has neither a consistent copy nor a dump.");
         volumes.unprotected().keySet().forEach(name -> out.sample(1, "volume", name));
     }
 }

@@ -339,15 +339,20 @@ final class PodCopy {
 
     /** Whether no other database has changed in a volume. */
     private static boolean hasOnly(VolumeCopy copy, Database database) {
-        return copy.reading().tree().changedDatabases().stream().allMatch(file -> file.kind() == database.kind());
+        return copy.reading().tree().hasOnlyChanged(database.kind());
     }
 
     private void warn(VolumeCopy copy, Verdict verdict) {
         KubeObject claim = copy.planned().claim();
         // Without an obstacle, the Pod was paused for its other volumes.
         LocalizedMessage why = pauseObstacle.orElseGet(() -> LocalizedMessage.of(PauseMessage.PAUSE_LEFT_OUT));
+        // Even with a dump, production is about to lose its data.
+        facts(copy)
+                .misplaced()
+                .ifPresent(
+                        server -> copy.warn(LocalizedMessage.of(DatabaseMessage.DATABASE_MISPLACED, server.product())));
         switch (verdict.risk()) {
-            case NONE -> {}
+            case NONE, MISPLACED_DATABASE -> {}
             case LIVE_FILES -> {
                 if (!(why.message() instanceof PauseMessage)) {
                     copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
@@ -371,10 +376,6 @@ final class PodCopy {
                         copy.reading().tree().rewritten().examples().getFirst(),
                         LiveCopies.acceptCommand(claim)));
             }
-            case MISPLACED_DATABASE ->
-                copy.warn(LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_MISPLACED,
-                        verdict.database().orElseThrow().product()));
             case OMITTED_FROM_DUMP -> {
                 if (why.message() != PauseMessage.PAUSE_OFF) {
                     copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));

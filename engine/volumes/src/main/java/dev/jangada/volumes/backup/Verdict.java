@@ -30,7 +30,9 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
         if (copy.misplaced().isPresent()) {
             // As a live copy, it keeps its dump, and does not replace the last consistent one.
             return new Verdict(
-                    Consistency.LIVE, copy.misplaced(), isExcused(copy) ? Risk.NONE : Risk.MISPLACED_DATABASE);
+                    Consistency.LIVE,
+                    copy.misplaced(),
+                    copy.dump() == DumpCoverage.ALL ? Risk.NONE : Risk.MISPLACED_DATABASE);
         }
         boolean isSplit = copy.busyServers().anyMatch(server -> isSplit(server, pod));
         if (copy.isLive() || isSplit) {
@@ -45,12 +47,8 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
         return risk != Risk.NONE && risk != Risk.LIVE_FILES;
     }
 
-    private static boolean isExcused(CopyFacts copy) {
-        return copy.acceptsLive() || copy.dump() == DumpCoverage.ALL;
-    }
-
     private static Risk riskOfLive(CopyFacts copy, boolean affectsDatabase) {
-        if (isExcused(copy)) {
+        if (copy.acceptsLive() || copy.dump() == DumpCoverage.ALL) {
             return Risk.NONE;
         }
         if (!affectsDatabase && copy.activity() == Activity.REWRITTEN) {

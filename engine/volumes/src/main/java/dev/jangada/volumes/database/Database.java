@@ -29,7 +29,6 @@ public sealed interface Database permits DatabaseServer, Sqlite, RecognizedDatab
             case ETCD -> new RecognizedDatabase(kind, "etcd");
             case PROMETHEUS -> new RecognizedDatabase(kind, "prometheus");
             case RABBITMQ -> new RecognizedDatabase(kind, "rabbitmq");
-            case MINIO -> new RecognizedDatabase(kind, "minio");
             case SQL_SERVER, ROCKSDB, LMDB -> new RecognizedDatabase(kind, "");
         };
     }

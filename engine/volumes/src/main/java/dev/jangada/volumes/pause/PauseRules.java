@@ -94,7 +94,10 @@ public record PauseRules(Optional<Duration> maxPause) {
                     PauseMessage.PAUSE_NEEDS_CONSENT,
                     name,
                     "kubectl annotate pvc -n %s %s %s=true"
-                            .formatted(VolumeApi.namespace(claim), VolumeApi.name(claim), PAUSE_ANNOTATION));
+                            .formatted(
+                                    VolumeApi.namespace(claim),
+                                    String.join(" ", Pods.claims(pod).values()),
+                                    PAUSE_ANNOTATION));
         }
         if (hasHooks) {
             throw refusal(PauseMessage.PAUSE_HAS_HOOKS, name);

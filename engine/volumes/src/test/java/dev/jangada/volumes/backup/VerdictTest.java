@@ -93,7 +93,7 @@ class VerdictTest {
                     copy.acceptsLive()));
             return verdict.consistency() == Consistency.LIVE
                     && verdict.database().equals(server)
-                    && verdict.isUnprotected() != isExcused(copy);
+                    && verdict.isUnprotected() == (copy.dump() != DumpCoverage.ALL);
         });
     }
 

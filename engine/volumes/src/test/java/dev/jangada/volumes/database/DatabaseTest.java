@@ -43,7 +43,6 @@ class DatabaseTest {
             LMDB,                     '',                data.mdb lock.mdb
             Prometheus,               prometheus,        queries.active lock wal/00000000 chunks_head/000001
             RabbitMQ,                 rabbitmq,          mnesia/rabbit@a/cluster_nodes.config mnesia/rabbit@a/schema.DAT
-            MinIO,                    minio,             .minio.sys/ .minio.sys/format.json bucket/photo.jpg/xl.meta
             SQLite,                   '',                app.db-wal app.db-shm uploads-wal/
             """)
     void isRecognizedByItsFilesAndItsImage(String title, String image, String paths) {
