@@ -218,7 +218,7 @@ final class CaptureTest {
             if (done == 16 << 20) {
                 Wait.until(
                         Duration.ofMinutes(2),
-                        () -> !lab.sh(source, "find ../repository/data -size +16M 2>/dev/null || :")
+                        () -> !lab.sh(source, "find ../repository/data -size +16M -newer link 2>/dev/null || :")
                                 .isEmpty(),
                         () -> new IllegalStateException("no pack"));
                 lost.close();
