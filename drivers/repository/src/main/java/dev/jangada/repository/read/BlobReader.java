@@ -268,14 +268,23 @@ public final class BlobReader {
      * @throws Problem if a directory cannot be read
      */
     public boolean isIndexed(Id root) {
+        return allBelow(root, index::isIntact);
+    }
+
+    /** As {@link #isIndexed}, and none of it is only in archived packs, so that a new snapshot can rely on it. */
+    public boolean isReusable(Id root) {
+        return allBelow(root, index::isReusable);
+    }
+
+    private boolean allBelow(Id root, Predicate<Blob> isUsable) {
         var left = new ArrayDeque<>(List.of(root));
         Predicate<Blob> isPresent = blob -> {
             if (blob.type() == BlobType.TREE) {
                 left.push(blob.id());
             }
-            return index.isIntact(blob);
+            return isUsable.test(blob);
         };
-        boolean isComplete = index.isIntact(Blob.tree(root));
+        boolean isComplete = isUsable.test(Blob.tree(root));
         while (isComplete && !left.isEmpty()) {
             Id tree = left.pop();
             try {

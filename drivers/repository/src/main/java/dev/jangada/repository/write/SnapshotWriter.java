@@ -201,7 +201,7 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Whether a directory of an earlier snapshot can be reused with everything below it. */
     public boolean hasTree(Id root) {
         try {
-            return reader.isIndexed(root);
+            return reader.isReusable(root);
         } catch (Problem unreadable) {
             return false;
         }
