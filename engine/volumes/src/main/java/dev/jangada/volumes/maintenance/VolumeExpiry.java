@@ -52,7 +52,8 @@ record VolumeExpiry(
         List<VolumeRuns.Entry> runs,
         Function<VolumeRuns.Entry, Optional<VolumeRun>> reader,
         Set<Id> backups,
-        TrustedTime time) {
+        TrustedTime time,
+        Predicate<VolumeBackup> isDamaged) {
 
     /** How long undo copies are kept, and the least time for the data of a deleted PVC. */
     static final Duration MIN_KEPT = Duration.ofDays(30);
@@ -158,16 +159,20 @@ record VolumeExpiry(
             }
             boolean refuses = hold.until().isEmpty();
             Optional<VolumeBackup> named = holds.copy(hold);
-            named.or(() -> holds.before(hold).findFirst()).ifPresent(copy -> {
-                entries.add(entry(copy, named.isPresent() ? new KeepReason.Held(hold) : Volume.BEFORE_HELD, refuses));
-                holds.lastWritten(copy.name()).ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
-                if (isPartial.test(copy)) {
-                    holds.before(hold)
-                            .filter(isPartial.negate())
-                            .findFirst()
-                            .ifPresent(whole -> entries.add(entry(whole, Volume.BEFORE_HELD, refuses)));
-                }
-            });
+            List<VolumeBackup> candidates =
+                    Stream.concat(named.stream(), holds.before(hold)).toList();
+            named.ifPresent(copy -> entries.add(entry(copy, new KeepReason.Held(hold), refuses)));
+            candidates.stream()
+                    .findFirst()
+                    .flatMap(copy -> holds.lastWritten(copy.name()))
+                    .ifPresent(last -> entries.add(entry(last, Volume.STORES_HOLD, refuses)));
+            // Usually, both are the held copy itself.
+            Stream.of(isDamaged, isDamaged.or(isPartial))
+                    .flatMap(isFlawed ->
+                            candidates.stream().filter(isFlawed.negate()).limit(1))
+                    .distinct()
+                    .filter(copy -> !named.equals(Optional.of(copy)))
+                    .forEach(copy -> entries.add(entry(copy, Volume.BEFORE_HELD, refuses)));
         }
         return entries;
     }

@@ -83,7 +83,8 @@ public record VolumeForgetter(
     }
 
     private VolumeExpiry expiry() {
-        return new VolumeExpiry(history.volumes(), history.runs(), history::read, stayingIds(), time);
+        return new VolumeExpiry(
+                history.volumes(), history.runs(), history::read, stayingIds(), time, history::isDamaged);
     }
 
     private Set<Id> stayingIds() {

@@ -2,6 +2,8 @@ package dev.jangada.volumes.maintenance;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -43,6 +45,7 @@ public final class VolumeHistory {
     private final Map<Id, Optional<VolumeRun>> records = new HashMap<>();
     private final Map<Id, Optional<Set<VolumeName>>> knownNames = new HashMap<>();
     private @Nullable List<VolumeRuns.Entry> runsWithLoss;
+    private @Nullable OpenDamage damage;
 
     /**
      * Makes no request.
@@ -308,6 +311,14 @@ public final class VolumeHistory {
 
     /** Identifies a run. Its record gets another snapshot ID when it is rewritten. */
     private record RunKey(Origin origin, Instant time) {}
+
+    /** Whether a check has found a volume backup damaged. The first call reads the damage log. */
+    boolean isDamaged(VolumeBackup volume) {
+        if (damage == null) {
+            damage = store.damage();
+        }
+        return damage.has(LossKind.VOLUME_BACKUP, volume.id());
+    }
 
     /** The record of a run; empty if it is damaged. */
     Optional<VolumeRun> read(VolumeRuns.Entry run) {

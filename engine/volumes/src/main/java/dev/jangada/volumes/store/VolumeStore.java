@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.RepositoryLock;
@@ -113,6 +114,11 @@ public final class VolumeStore {
                 .flatMap(volumes -> VolumeBackup.vanished(volumes.record().lossesIfMissed()).stream())
                 .filter(volume -> volume.origin().cluster().equals(cluster))
                 .toList();
+    }
+
+    /** What checks have found damaged. */
+    public OpenDamage damage() {
+        return OpenDamage.read(outer);
     }
 
     List<Backup> backups(String cluster) {

@@ -131,7 +131,8 @@ class VolumeExpiryTest {
                 List.copyOf(runs.keySet()),
                 run -> runs.getOrDefault(run, Optional.empty()),
                 backups,
-                TrustedTime.at(day(today)));
+                TrustedTime.at(day(today)),
+                _ -> false);
     }
 
     private List<String> kept(RetentionPolicy policy, int today) {
@@ -288,7 +289,12 @@ class VolumeExpiryTest {
         runs(0, 9, List.of("a"), List.of());
         var time = new TrustedTime(day(10), day(10), Map.of(volumes.get(5).id(), day(0).plus(Duration.ofDays(1))));
         var expiry = new VolumeExpiry(
-                volumes, List.copyOf(runs.keySet()), run -> runs.getOrDefault(run, Optional.empty()), backups, time);
+                volumes,
+                List.copyOf(runs.keySet()),
+                run -> runs.getOrDefault(run, Optional.empty()),
+                backups,
+                time,
+                _ -> false);
 
         assertThat(names(expiry.keepList(THREE_DAYS, List.of()).ids())).containsExactly("a7", "a8", "a9");
         backups.add(id("backup 5"));
@@ -370,7 +376,8 @@ class VolumeExpiryTest {
                 List.copyOf(runs.keySet()),
                 run -> runs.getOrDefault(run, Optional.empty()),
                 backups,
-                new TrustedTime(now, now, savedAt));
+                new TrustedTime(now, now, savedAt),
+                _ -> false);
     }
 
     @Test
