@@ -47,12 +47,21 @@ public final class RestorePoint {
 
     /** The volume backups that a restore uses, its own or earlier ones, and their run records. */
     public VolumeNeeds needs() {
-        return history().needs(first, last);
+        return history().needs(earliest(), last);
     }
 
     /** The part of {@link #needs} that stays as long as this does. The data of PVCs that had been deleted by then can expire earlier. */
     public VolumeNeeds lastingNeeds() {
-        return history().lastingNeeds(first, last);
+        return history().lastingNeeds(earliest(), last);
+    }
+
+    /** Moments begin when the revision of their backup was recorded, which can be much later. Retention moves that back to the backup. */
+    private AsOf earliest() {
+        return window.filter(
+                        period -> period.base().revision() == period.first().revision()
+                                && backup.time().isBefore(period.first().time()))
+                .<AsOf>map(_ -> new AsOf.Time(backup.time()))
+                .orElse(first);
     }
 
     /** The volume backups that a restore should use according to the run records, and that no longer exist. */
