@@ -1,9 +1,11 @@
 package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.FindingType;
@@ -14,9 +16,9 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.model.Model.Effect;
-import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeHolds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,53 +93,15 @@ record Episode(String name, Consumer<Simulation> story) {
         }
         life.endFaults();
         if (main.destroysFiles()) {
-            // Without the held copy, only the user can tell that the data of a volume is back.
-            String volume = FakeCluster.DATA_VOLUMES.getFirst();
-            boolean isHeldCopyLost = faults.contains(Fault.UNMOUNTED_DISK) && !life.model.lastGood.has(volume);
             life.faults.add(Fault.DAMAGED_FILE);
             repairRepository(life, main);
             life.endFaults();
-            if (isHeldCopyLost && life.alarms.status().has(FindingType.VOLUME_HELD)) {
-                accept(life, Set.of(volume));
-            }
         }
         removeBackupsOfTheFuture(life);
         if (life.alarms.status().has(FindingType.COPY_FAILED)) {
             // Only a copy that succeeds ends this.
             Action.COPY.run(life);
         }
-    }
-
-    /** The backups that have ended a hold vanish, while older ones that have it remain. The alarm must not return. */
-    static void endOfHoldVanishes(Simulation life) {
-        life.hasKills = false;
-        life.choices.keepLast = 10;
-        FakeVolume old = life.cluster.volume(FakeCluster.DATA_VOLUMES.getLast());
-        Fault.RECREATED_PVC.prepare(life);
-        life.faults.add(Fault.RECREATED_PVC);
-        var _ = Fault.RECREATED_PVC.begin(life);
-        life.night();
-        FakeDisk disk = life.machine.disk;
-        Set<String> withHold = disk.files().keySet();
-        FakeVolume created = life.cluster.volume(old.name);
-        old.disk.files().forEach((name, file) -> created.disk.write(name, file.text(), file.modified()));
-        life.endFaults();
-        Action.CREATE.run(life);
-
-        life.cluster.fill(created, "file");
-        life.faults.add(Fault.VANISHED_SNAPSHOTS);
-        disk.files().forEach((name, file) -> {
-            if (file.handle.kind() == FileKind.SNAPSHOT && !withHold.contains(name)) {
-                disk.remove(name);
-            }
-        });
-        life.model.expectBack();
-        var _ = Fault.damaged(life);
-        life.nights(2);
-        life.endFaults();
-        life.faults.add(Fault.DAMAGED_FILE);
-        repairRepository(life, Fault.VANISHED_SNAPSHOTS);
-        life.endFaults();
     }
 
     private static void awaitDamageReport(Simulation life) {
@@ -152,7 +116,7 @@ record Episode(String name, Consumer<Simulation> story) {
     }
 
     /** Follows the page about a damaged repository, which must end with an intact one. */
-    private static void repairRepository(Simulation life, Fault fault) {
+    static void repairRepository(Simulation life, Fault fault) {
         life.step("repository check", Effect.ADDS, Commands::check);
         boolean isRepaired = life.step("repository repair", Effect.ADDS, Commands::repair);
         if (fault == Fault.VANISHED_SNAPSHOTS) {
@@ -167,6 +131,7 @@ record Episode(String name, Consumer<Simulation> story) {
                     .isTrue();
         }
         Action.CREATE.run(life);
+        acceptHoldsWithoutCopy(life);
         Ledger ledger = life.model.first;
         List<Id> damaged = ledger.backups.entrySet().stream()
                 .filter(backup -> ledger.damaged.contains(backup.getValue()))
@@ -189,6 +154,30 @@ record Episode(String name, Consumer<Simulation> story) {
                 .as("guarantee 1: the check says intact")
                 .isEmpty();
         life.model.damage = Model.Damage.NONE;
+    }
+
+    /** Without the held copy, only the user can tell that the data of a volume is back. */
+    private static void acceptHoldsWithoutCopy(Simulation life) {
+        List<String> subjects;
+        try (Restorer restorer = life.model.first.open(life.machine)) {
+            var holds = new VolumeHolds(restorer.volumes().all(), List.of());
+            subjects = holds.all().stream()
+                    .filter(hold -> hold.needsAttention()
+                            && catchThrowable(() ->
+                                            restorer.files(holds.copy(hold).orElseThrow()))
+                                    != null)
+                    .map(Hold::subject)
+                    .toList();
+        }
+        if (!subjects.isEmpty()) {
+            assertThat(subjects)
+                    .as("guarantee 2: only a disk that was unmounted is held")
+                    .containsExactly(FakeCluster.DATA_VOLUMES.getFirst());
+            life.step(
+                    "backup create --accept",
+                    Effect.BACKS_UP_VOLUMES,
+                    cluster -> Commands.create(cluster, CreateBackup.Request.DEFAULT.withAccepted(subjects)));
+        }
     }
 
     /** Other damaged volume backups expire soon. */

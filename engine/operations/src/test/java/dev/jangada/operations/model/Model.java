@@ -125,16 +125,19 @@ final class Model {
         try (Restorer restorer = first.open(machine)) {
             List<Backup> listed = restorer.backups();
             List<Window> windows = restorer.log().windows();
-            volumeTruth.add(restorer.volumes(), now);
             listed.stream()
                     .map(Backup::original)
                     .filter(formerBackups::containsKey)
                     .forEach(id -> first.backups.put(id, formerBackups.remove(id)));
             var added = new ArrayList<Promise>();
-            listed.stream()
-                    .filter(backup -> !first.backups.containsKey(backup.original()))
-                    .toList()
-                    .forEach(backup -> added.add(addBackup(restorer, backup, now, effect)));
+            var fresh = new ArrayList<>(listed);
+            fresh.removeIf(backup -> first.backups.containsKey(backup.original()));
+            // A run repeats a backup that shares damage, and reads the volumes only after the last one.
+            while (fresh.size() > 1 && damage != Damage.NONE) {
+                added.add(addBackup(restorer, fresh.removeFirst(), now, Effect.ADDS));
+            }
+            volumeTruth.add(restorer.volumes(), now);
+            fresh.forEach(backup -> added.add(addBackup(restorer, backup, now, effect)));
             moment.filter(_ -> now.isGood("clock"))
                     .ifPresent(point -> addMoment(restorer, windows, point, now).ifPresent(added::add));
             checkRemovals(listed, windows, now, effect);

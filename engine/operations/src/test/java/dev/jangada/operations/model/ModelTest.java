@@ -35,11 +35,9 @@ class ModelTest extends SimulatedLives {
     }
 
     @Test
-    void theGuaranteesHoldWhenTheEndOfAHoldVanishes() {
-        liveAll(
-                1,
-                _ -> live(
-                        FIRST_SEED, FIRST_SEED, new Episode("END_OF_HOLD_VANISHES", Episode::endOfHoldVanishes)::play));
+    void theGuaranteesHoldInRareEpisodes() {
+        List<Episode> episodes = RareEpisodes.all();
+        liveAll(episodes.size(), number -> live(FIRST_SEED, FIRST_SEED, episodes.get(number)::play));
     }
 
     /** A sample of the stories of a copy in the settings. */

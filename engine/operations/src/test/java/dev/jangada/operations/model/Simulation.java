@@ -160,24 +160,27 @@ final class Simulation implements AutoCloseable {
     /** Lets the recorder catch up. systemd starts one again that was killed. */
     void record() {
         if (isRecorderRunning) {
-            boolean folds = !oneIn(3);
-            Function<Cluster, Optional<Point>> recorder = process -> new FakeRecorder(cluster).catchUp(process, folds);
-            Optional<Point> moment = attempt("record", recorder).flatMap(Function.identity());
-            while (machine.wasKilled()) {
-                check(Effect.ADDS);
-                moment = attempt("record", recorder).flatMap(Function.identity());
-            }
-            model.isRecorderOn |= moment.isPresent();
-            model.check(truth(), Effect.ADDS, moment);
-            if (moment.isPresent()) {
-                cluster.keys().compact();
-            }
+            record(!oneIn(3));
         } else if (oneIn(2)) {
             cluster.keys().compact();
         }
     }
 
-    private void scheduledRun() {
+    void record(boolean folds) {
+        Function<Cluster, Optional<Point>> recorder = process -> new FakeRecorder(cluster).catchUp(process, folds);
+        Optional<Point> moment = attempt("record", recorder).flatMap(Function.identity());
+        while (machine.wasKilled()) {
+            check(Effect.ADDS);
+            moment = attempt("record", recorder).flatMap(Function.identity());
+        }
+        model.isRecorderOn |= moment.isPresent();
+        model.check(truth(), Effect.ADDS, moment);
+        if (moment.isPresent()) {
+            cluster.keys().compact();
+        }
+    }
+
+    void scheduledRun() {
         machine.monitor.takePings();
         machine.monitor.takeResolutions();
         Instant start = time.now();
