@@ -99,10 +99,10 @@ final class DrainTest {
         disks.awaitDetached(device.volume());
         for (DiskApplication application : List.of(frozen, read)) {
             startBackup(user(application, folder, transport, SLOWLY));
-            awaitOpen("tar", application.namespace() + ".bin");
+            awaitOpen(node, "tar", application.namespace() + ".bin");
         }
         startBackup(user(device, folder, transport, SLOWLY));
-        awaitOpen("dd", device.volume());
+        awaitOpen(node, "dd", device.volume());
         // A restore has no bandwidth limit.
         commands.put(
                 restorer,
@@ -135,6 +135,11 @@ final class DrainTest {
         assertThat(disks.held()).isEmpty();
         assertThat(written.scheduledPods()).isEmpty();
         disks.checkFileSystem(written.volume());
+        if (state.equals("running")) {
+            KernelHost next = lab.cluster().kernelHosts().getLast();
+            awaitOpen(next, "tar", read.namespace() + ".bin");
+            awaitOpen(next, "dd", device.volume());
+        }
         endTheCommands();
         restorer.succeeds("restore", "resume", restorer.newestRestore());
         device.scale(1);
@@ -166,7 +171,7 @@ final class DrainTest {
         commands.put(user, user.start("backup", "create"));
     }
 
-    private void awaitOpen(String program, String file) {
+    private static void awaitOpen(KernelHost node, String program, String file) {
         await(node, "for id in $(pgrep -x %s); do ls -l /proc/$id/fd; done | grep -qF %s".formatted(program, file));
     }
 }

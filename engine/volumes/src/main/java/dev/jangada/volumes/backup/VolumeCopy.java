@@ -50,9 +50,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads and stores the data of one PVC, in the steps that {@link PodCopy} chooses. Each throws a {@link Problem} if it fails. */
 final class VolumeCopy implements AutoCloseable {
 
-    /** Why a mount went away. The volume is then looked for once more, usually in the Pod that has replaced the old one. */
+    /** Why a mount went away. The volume is then looked for again, usually in the Pod that has replaced the old one. */
     private static final Set<Message> MOUNT_LOST =
             Set.of(VolumeBackupMessage.POD_STOPPED, MountMessage.HELPER_YIELDED, MountMessage.HELPER_ENDED);
+
+    /** In a drain: the evicted Pod, a helper Pod that comes before its successor, and that successor. */
+    private static final int MAX_MOUNTS = 3;
 
     /** Why a volume can no longer be read at all. */
     private static final Set<Message> VOLUME_LOST =
@@ -229,15 +232,20 @@ final class VolumeCopy implements AutoCloseable {
 
     /** Reads the files; after an earlier reading, only what has changed since. */
     void readFiles() {
-        try {
-            readFilesOnce();
-        } catch (Problem problem) {
-            if (!MOUNT_LOST.contains(problem.message())) {
-                throw problem;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                readFilesOnce();
+                return;
+            } catch (Problem problem) {
+                if (!MOUNT_LOST.contains(problem.message()) || attempt == MAX_MOUNTS) {
+                    throw problem;
+                }
+                Optional.ofNullable(files)
+                        .ifPresent(lost ->
+                                run.hosts().noteLostPod(lost.path().host().node()));
+                requireClaim();
+                releaseFiles();
             }
-            requireClaim();
-            releaseFiles();
-            readFilesOnce();
         }
     }
 

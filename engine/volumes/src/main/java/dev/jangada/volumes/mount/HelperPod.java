@@ -36,7 +36,8 @@ public final class HelperPod implements AutoCloseable {
      * @throws Problem if the API server refuses it
      */
     public static HelperPod create(TemporaryObjects temporary, NodeHosts hosts, HelperPodSpec spec) {
-        return new HelperPod(temporary, spec, createPod(temporary, spec.manifest(hosts)));
+        return new HelperPod(
+                temporary, spec, createPod(temporary, spec.manifest(hosts, hosts.draining(temporary.api()))));
     }
 
     /** Creates the Pod of a manifest. If a LimitRange refuses its resources, it gets the defaults of the LimitRange. */

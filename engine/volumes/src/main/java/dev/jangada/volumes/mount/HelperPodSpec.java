@@ -29,6 +29,10 @@ public record HelperPodSpec(List<? extends JsonNode> claims, boolean isWritable,
 
     /** The manifest, with a new name. The Pod is scheduled only to nodes that are ready and have a host. */
     public ObjectNode manifest(NodeHosts hosts) {
+        return manifest(hosts, List.of());
+    }
+
+    ObjectNode manifest(NodeHosts hosts, List<String> avoidedNodes) {
         ObjectNode pod = TemporaryObjects.named(VolumeApi.POD, claims.getFirst());
         refuseSidecars(pod);
         setController(pod, VolumeApi.PVC, claims.getFirst());
@@ -39,7 +43,9 @@ public record HelperPodSpec(List<? extends JsonNode> claims, boolean isWritable,
                 .put("automountServiceAccountToken", false)
                 .put("enableServiceLinks", false);
         Stream.of("nodeSelector", "tolerations").filter(model::has).forEach(field -> spec.set(field, model.get(field)));
-        addAffinity(spec, hosts.unusable());
+        addAffinity(
+                spec,
+                Stream.concat(hosts.unusable().stream(), avoidedNodes.stream()).toList());
         if (model.path("tolerations").valueStream().anyMatch(toleration -> !toleration.has("key"))) {
             preferOthers(spec, hosts.tainted());
         }

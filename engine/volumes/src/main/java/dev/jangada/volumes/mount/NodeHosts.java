@@ -6,7 +6,9 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.procedure.HostConnections;
+import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Message;
@@ -49,6 +51,9 @@ public final class NodeHosts implements AutoCloseable {
     private final Optional<NodeTransport> transport;
     private final Map<String, Connection> connections = new ConcurrentHashMap<>();
 
+    /** The nodes that were cordoned already, and have lost no Pod since. */
+    private final Set<String> quietlyCordoned = ConcurrentHashMap.newKeySet();
+
     /**
      * Lists the nodes, without connecting to a host.
      *
@@ -86,7 +91,12 @@ public final class NodeHosts implements AutoCloseable {
     }
 
     private void list(VolumeApi api) {
-        api.list(VolumeApi.NODE, Selection.ALL, node -> nodes.put(VolumeApi.name(node), Node.of(node)));
+        api.list(VolumeApi.NODE, Selection.ALL, node -> {
+            nodes.put(VolumeApi.name(node), Node.of(node));
+            if (node.at("/spec/unschedulable").asBoolean()) {
+                quietlyCordoned.add(VolumeApi.name(node));
+            }
+        });
     }
 
     /** The hosts for the Node objects of a backup. They may have been reinstalled since, so their machine IDs are not compared. */
@@ -239,6 +249,22 @@ public final class NodeHosts implements AutoCloseable {
 
     List<String> unusable() {
         return nodes.keySet().stream().filter(node -> !isUsable(node)).toList();
+    }
+
+    /** Notes that a Pod has stopped on a node while its volume was read. */
+    public void noteLostPod(String node) {
+        quietlyCordoned.remove(node);
+    }
+
+    /** The nodes that have been cordoned since they were listed, or are cordoned and have lost a Pod. They may be rebooted at any moment. */
+    List<String> draining(VolumeApi api) {
+        var cordoned = new ArrayList<String>();
+        api.list(
+                VolumeApi.NODE,
+                Selection.ALL.withSelectors(LabelSelector.ALL, FieldSelector.of("spec.unschedulable=true")),
+                node -> cordoned.add(VolumeApi.name(node)));
+        cordoned.removeAll(quietlyCordoned);
+        return cordoned;
     }
 
     List<String> tainted() {

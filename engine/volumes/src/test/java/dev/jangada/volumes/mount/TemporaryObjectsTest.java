@@ -130,6 +130,26 @@ class TemporaryObjectsTest {
     }
 
     @Test
+    void aHelperPodAvoidsANodeThatIsBeingDrained(@TempDir Path state) {
+        ObjectNode claim = claimIn("drained");
+        storage.cluster().kubectl("cordon", "node1");
+        try (TemporaryObjects temporary = begin(state)) {
+            assertThat(helper(temporary, claim).pod().at("/spec/affinity").toString())
+                    .contains("node1");
+
+            NodeHosts later = FakeStorage.hosts(api);
+            assertThat(later.draining(api))
+                    .as("it may have been cordoned for weeks")
+                    .isEmpty();
+            later.noteLostPod("node1");
+            later.noteLostPod("node2.example.org");
+            assertThat(later.draining(api)).containsExactly("node1");
+        } finally {
+            storage.cluster().kubectl("uncordon", "node1");
+        }
+    }
+
+    @Test
     void explainsWhyAHelperPodDoesNotStart(@TempDir Path state) {
         try (TemporaryObjects temporary = begin(state)) {
             HelperPod helper = helper(temporary, claimIn("stuck"));
