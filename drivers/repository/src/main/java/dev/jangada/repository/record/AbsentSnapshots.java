@@ -24,20 +24,25 @@ final class AbsentSnapshots {
     }
 
     private final Map<Id, Snapshot> readable;
+    private final RecordState record;
     private final Map<Id, Id> byOriginal = new HashMap<>();
     private final Map<Origin, Id> byOrigin = new HashMap<>();
 
     /** @param readable the snapshots that exist */
-    AbsentSnapshots(Map<Id, Snapshot> readable) {
+    AbsentSnapshots(Map<Id, Snapshot> readable, RecordState record) {
+        this.record = record;
         this.readable = readable;
         readable.forEach((id, snapshot) -> snapshot.original().ifPresent(original -> {
             byOriginal.put(original, id);
-            byOrigin.put(new Origin(snapshot), id);
+            // Copies have an original too, and the audit records of one check can have the same time.
+            if (!record.snapshots().contains(id)) {
+                byOrigin.put(new Origin(snapshot), id);
+            }
         }));
     }
 
     /** @param absent the recorded snapshots that exist under no ID */
-    SnapshotLosses losses(Map<Id, Snapshot> absent, RecordState record, boolean isRecordLost) {
+    SnapshotLosses losses(Map<Id, Snapshot> absent, boolean isRecordLost) {
         var vanished = new TreeMap<Id, Snapshot>();
         var rewritten = new TreeMap<Id, Rewrite>();
         absent.forEach((id, snapshot) -> {

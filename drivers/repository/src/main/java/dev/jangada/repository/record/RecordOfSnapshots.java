@@ -176,7 +176,7 @@ public final class RecordOfSnapshots {
         if (!absent.isEmpty()) {
             load(existing, (id, json) -> parse(json).ifPresent(snapshot -> readable.put(id, snapshot)));
         }
-        return new AbsentSnapshots(readable).losses(notReplaced(absent, readable.values()), state, isLost);
+        return new AbsentSnapshots(readable, state).losses(notReplaced(absent, readable.values()), isLost);
     }
 
     /**

@@ -75,10 +75,14 @@ class RecordOfSnapshotsTest {
     }
 
     private Id save(Repository repository) {
+        return save(repository, Play.snapshot("test"));
+    }
+
+    private Id save(Repository repository, Function<Id, Snapshot> document) {
         try (var writer = repository.write(Optional.empty())) {
             writer.root()
                     .file("file", NodeAttributes.of(0600, Instant.EPOCH), FileTree.noise(new Random(saved++), 100));
-            return writer.finish(Play.snapshot("test")).id();
+            return writer.finish(document).id();
         }
     }
 
@@ -141,6 +145,22 @@ class RecordOfSnapshotsTest {
         assertThat(on(machine, repository -> repository.check(PackSelection.all()))
                         .findings())
                 .isEmpty();
+    }
+
+    @Test
+    void aSnapshotThatWasPutBackIsNoRewriteOfAnotherWithItsTime() throws IOException {
+        Function<Repository, Id> saveAtEpoch = repository -> save(
+                repository,
+                tree -> new Snapshot(
+                        Instant.EPOCH, tree, Optional.empty(), List.of("/"), "test", "", List.of(), "jangada"));
+        Id first = on("", saveAtEpoch);
+        delete("snapshots");
+        on("", repository -> repository.putBack(Set.of(first)));
+        Id second = on("", saveAtEpoch);
+
+        delete("snapshots/" + second);
+
+        assertThat(losses("").vanished()).containsOnlyKeys(second);
     }
 
     @Test
