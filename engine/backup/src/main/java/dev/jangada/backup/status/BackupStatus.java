@@ -138,6 +138,8 @@ public record BackupStatus(
             recorderUnknown = Optional.of(unreadable);
         }
         OpenDamage known = OpenDamage.read(repository);
+        // A cache or the record can hide what a check has found.
+        damaged.addAll(known.snapshotFiles(snapshots));
         Optional<Problem> openDamage = known.besidesBackups(cluster, snapshots.keySet());
         // Listing the volume backups would take longer than all the rest, so their losses come from the last check.
         var vanished =

@@ -6,11 +6,14 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.KnownDamage;
+import dev.jangada.repository.format.Snapshot;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -72,6 +75,17 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
 
     private OpenDamage filter(Predicate<KnownDamage.Loss> wanted) {
         return new OpenDamage(losses.stream().filter(wanted).collect(Collectors.toSet()));
+    }
+
+    /** Those of Jangada's snapshots in the outer repository whose files are damaged. For other snapshots, such a loss can also mean their data. */
+    public List<Id> snapshotFiles(Map<Id, Snapshot> snapshots) {
+        Set<String> paths = Set.copyOf(names(LossKind.OTHER));
+        return snapshots.entrySet().stream()
+                .filter(entry -> !paths.isEmpty()
+                        && paths.contains(FileKind.SNAPSHOT.directory() + "/" + entry.getKey())
+                        && entry.getValue().tags().stream().anyMatch(tag -> tag.startsWith(Backup.TAG)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Whether a snapshot has a loss of a kind. */
