@@ -1,6 +1,7 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.restore.data.PvcSets;
+import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -9,6 +10,7 @@ import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -57,7 +59,8 @@ public sealed interface VolumeSet {
     record OfRelease(String name) implements VolumeSet {
         @Override
         public List<String> in(PvcSets pvcs, String namespace) {
-            List<String> found = pvcs.ofRelease(name);
+            List<String> found = pvcs.ofApplication(
+                    object -> HelmRevision.releaseOf(object).equals(Optional.of(namespace + "/" + name)));
             if (found.isEmpty()) {
                 throw unknown(pvcs, namespace, name);
             }

@@ -2,7 +2,6 @@ package dev.jangada.kube.cluster.restore.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
-import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
@@ -64,10 +63,8 @@ public final class PvcSets {
         return names(pvc -> PodTemplates.mounts(tree, pvc.name()));
     }
 
-    /** The PVCs that Helm has created for a release, and those that its workloads mount. */
-    public List<String> ofRelease(String release) {
-        Predicate<KubeObject> isPart =
-                object -> HelmRevision.releaseOf(object).equals(Optional.of(namespace + "/" + release));
+    /** The PVCs that are part of an application, such as a Helm release, and those that its workloads mount. */
+    public List<String> ofApplication(Predicate<KubeObject> isPart) {
         Set<String> mounted = workloads().stream()
                 .filter(isPart)
                 .flatMap(workload -> of(workload).stream())
