@@ -30,6 +30,7 @@ clusters: {}
 #      volumes:
 #        # Keep the copies of databases consistent.
 #        pause: true
+#        pauseTogether: true
 #        databaseCommands: true
 #        jobs:
 #          # Optional, and faster: a key of the Secret, with S3 credentials that are limited to the volume data.

@@ -194,6 +194,7 @@ final class SettingValues {
                 list(VOLUMES_EXCLUDE_PATHS),
                 as(VOLUMES_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
                 Optional.of(span(VOLUMES_MAX_PAUSE)).filter(_ -> Boolean.TRUE.equals(value(VOLUMES_PAUSE))),
+                Boolean.TRUE.equals(value(VOLUMES_PAUSE_TOGETHER)),
                 Boolean.TRUE.equals(value(VOLUMES_DATABASE_COMMANDS)),
                 Boolean.TRUE.equals(value(VOLUMES_HOOKS)),
                 !"never".equals(value(VOLUMES_SNAPSHOTS)),

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  * @param excludePaths patterns for paths in every volume
  * @param selector for the labels of PVCs
  * @param maxPause how long a Pod may be paused; empty if it may not be
+ * @param pauseTogether whether several Pods of a namespace may be paused at once
  * @param databaseCommands whether built-in commands may run in the Pod of a database
  * @param hooks whether hooks and dumps in annotations may run
  * @param snapshots whether CSI snapshots are used where the driver has them
@@ -35,6 +36,7 @@ public record VolumeSettings(
         List<String> excludePaths,
         LabelSelector selector,
         Optional<Duration> maxPause,
+        boolean pauseTogether,
         boolean databaseCommands,
         boolean hooks,
         boolean snapshots,

@@ -12,7 +12,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -23,14 +22,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Freezes the processes that write to some directories of a host, and stages what has changed in them. A guard on the host thaws them after
- * the budget at the latest. The staged data exists until this is closed. For one use by one thread.
+ * the budget at the latest. The staged data exists until this is closed. For one use, by one thread at a time.
  */
 public final class Pause implements AutoCloseable {
 
@@ -43,7 +44,7 @@ public final class Pause implements AutoCloseable {
     /**
      * The control groups to freeze.
      *
-     * @param parent a POSIX extended regular expression for the name of a group that may contain all members, without {@code #}
+     * @param parent a POSIX extended regular expression for the names of groups that may contain all members, without {@code #}
      * @param members a part of the name of each group that has processes, such as the ID of a container
      */
     public record Groups(String parent, List<String> members) {}
@@ -75,7 +76,21 @@ public final class Pause implements AutoCloseable {
     private final Pipe toHost = new Pipe();
     private final Pipe fromHost = new Pipe();
     private @Nullable Background<CommandResult> running;
-    private volatile Duration length = Duration.ZERO;
+    private final BufferedReader events = new BufferedReader(new InputStreamReader(output(), StandardCharsets.UTF_8));
+    private final List<Staged> staged = new ArrayList<>();
+    private Staged last = new Staged(0, "", new Staged.Range(0, 0), new Staged.Range(0, 0));
+    private List<Directory> directories = List.of();
+    private Optional<Problem> failure = Optional.empty();
+    private volatile Phase phase = Phase.REHEARSING;
+    private Duration length = Duration.ZERO;
+
+    private enum Phase {
+        REHEARSING,
+        READY,
+        FREEZING,
+        FROZEN,
+        THAWED
+    }
 
     /** Does nothing yet. */
     public Pause(ConnectedHost host, Groups groups, Budget budget) {
@@ -99,14 +114,34 @@ public final class Pause implements AutoCloseable {
      * @throws Problem if the work would not fit, or was not done while the processes were frozen
      */
     public List<Staged> run(List<Directory> directories, Optional<Runnable> meanwhile, Duration expected) {
-        // A third is left for a disk that is slower than in the rehearsal.
-        Duration rehearsalLimit = budget.multipliedBy(2).dividedBy(3);
-        long bytes = directories.stream().mapToLong(Directory::youngBytes).sum();
+        rehearse(directories, meanwhile.map(_ -> expected));
+        return freeze(meanwhile.orElse(() -> {}));
+    }
+
+    /** The time that work may be expected to take. A third is left for a disk or a network that is slower than before. */
+    Duration workLimit() {
+        return budget.multipliedBy(2).dividedBy(3);
+    }
+
+    private long youngBytes() {
+        return directories.stream().mapToLong(Directory::youngBytes).sum();
+    }
+
+    /**
+     * The first half of {@link #run}, which freezes nothing.
+     *
+     * @param otherWork how long further work takes; if it is empty, the host thaws as soon as it has staged
+     * @throws Problem if the work would not fit
+     */
+    public void rehearse(List<Directory> directories, Optional<Duration> otherWork) {
+        this.directories = directories;
+        Duration rehearsalLimit = workLimit();
+        Duration expected = otherWork.orElse(Duration.ZERO);
         if (expected.compareTo(rehearsalLimit) > 0) {
             throw overBudget(TreeMessage.PAUSE_WORK_TOO_LONG, expected.toMillis() / 1000.0);
         }
-        if (bytes > rehearsalLimit.toMillis() * MAX_BYTES_PER_MILLISECOND) {
-            throw refusal("slow", "", bytes);
+        if (youngBytes() > rehearsalLimit.toMillis() * MAX_BYTES_PER_MILLISECOND) {
+            throw refusal("slow", "");
         }
         var words = new ArrayList<>(List.of(
                 "env",
@@ -117,93 +152,106 @@ public final class Pause implements AutoCloseable {
                 "pause.sh",
                 seconds(budget),
                 seconds(rehearsalLimit),
-                meanwhile.isPresent() ? seconds(expected) : "none",
+                otherWork.map(Pause::seconds).orElse("none"),
                 groups.parent(),
                 String.join(" ", groups.members()),
                 RemoteScript.SCRIPT_TEXT));
         directories.forEach(directory -> words.addAll(directory.remote().stagingArguments(directory.since())));
-        Background<CommandResult> command = Background.start(() -> {
+        running = Background.start(() -> {
             try {
                 return host.run(new Command(words, this::heartbeats, Pipe.NO_LIMIT), fromHost.sink());
             } finally {
                 fromHost.end();
             }
         });
-        running = command;
-        try {
-            List<Staged> staged = follow(meanwhile, bytes);
-            if (staged.size() != directories.size()) {
-                throw new IOException("a directory is missing");
+        followWhile(() -> phase == Phase.REHEARSING);
+    }
+
+    /** The second half of {@link #run}. */
+    public List<Staged> freeze(Runnable meanwhile) {
+        phase = Phase.FREEZING;
+        send("go");
+        followWhile(() -> phase == Phase.FREEZING);
+        if (phase == Phase.FROZEN) {
+            try {
+                meanwhile.run();
+            } catch (Problem problem) {
+                failure = Optional.of(problem);
+            } finally {
+                send("continue");
             }
-            return staged;
-        } catch (EOFException ended) {
-            throw problem(TreeMessage.PAUSE_FAILED, command.await().lastError());
+        }
+        followWhile(() -> true);
+        if (failure.isPresent() || staged.size() != directories.size()) {
+            throw failure.orElseGet(() -> problem(TreeMessage.PAUSE_FAILED, "a directory is missing"));
+        }
+        return List.copyOf(staged);
+    }
+
+    /** For work during the pause: waits until the host has done its own, or has given up. */
+    void awaitStaged() {
+        followWhile(() -> staged.size() < directories.size());
+    }
+
+    /** Reads the events of the script, up to the thaw at most. */
+    private void followWhile(BooleanSupplier isWaiting) {
+        try {
+            while (phase != Phase.THAWED && isWaiting.getAsBoolean()) {
+                String line = events.readLine();
+                if (line == null) {
+                    throw problem(
+                            TreeMessage.PAUSE_FAILED,
+                            Objects.requireNonNull(running).await().lastError());
+                }
+                handle(line);
+            }
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(String.valueOf(e.getMessage())));
         }
     }
 
-    /** Reads the events of the script up to the thaw. */
-    private List<Staged> follow(Optional<Runnable> meanwhile, long bytes) throws IOException {
-        var events = new BufferedReader(new InputStreamReader(output(), StandardCharsets.UTF_8));
-        var last = new Staged(0, "", new Staged.Range(0, 0), new Staged.Range(0, 0));
-        var staged = new ArrayList<Staged>();
-        Optional<Problem> failure = Optional.empty();
-        boolean wasFrozen = false;
-        for (String line = events.readLine(); line != null; line = events.readLine()) {
-            String[] event = (line + " ").split(" ", 3);
-            switch (event[0]) {
-                case "refused" -> throw refusal(event[1], event[2].strip(), bytes);
-                case "holder" ->
-                    last = new Staged(Long.parseLong(event[1]), event[2].strip(), last.listing(), last.archive());
-                case "frozen" -> {
-                    wasFrozen = true;
-                    failure = meanwhile.flatMap(this::runWhileFrozen);
-                }
-                case "staged" -> {
-                    last = new Staged(
-                            last.process(),
-                            last.token(),
-                            new Staged.Range(last.listing().to(), Long.parseLong(event[1])),
-                            new Staged.Range(last.archive().to(), Long.parseLong(event[2].strip())));
-                    staged.add(last);
-                }
-                case "failed" ->
-                    failure = Optional.of(
-                            switch (event[1]) {
-                                case "99" -> problem(TreeMessage.PAUSE_OTHER_WRITER);
-                                case "137" -> endedEarly();
-                                default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(event[2].strip()));
-                            });
-                case "thawed" -> {
-                    length = Duration.ofMillis(Long.parseLong(event[2].strip()));
-                    if (!wasFrozen && length.isPositive()) {
-                        throw overBudget(TreeMessage.PAUSE_NOT_FROZEN);
-                    }
-                    if (failure.isPresent() || !event[1].equals("whole")) {
-                        throw failure.orElseGet(
-                                () -> length.compareTo(budget) < 0 ? problem(TreeMessage.PAUSE_THAWED) : endedEarly());
-                    }
-                    return staged;
-                }
-                default -> throw new IOException(line);
+    private void handle(String line) throws IOException {
+        String[] event = (line + " ").split(" ", 3);
+        switch (event[0]) {
+            case "refused" -> throw refusal(event[1], event[2].strip());
+            case "holder" ->
+                last = new Staged(Long.parseLong(event[1]), event[2].strip(), last.listing(), last.archive());
+            case "ready" -> phase = Phase.READY;
+            case "frozen" -> phase = Phase.FROZEN;
+            case "staged" -> {
+                last = new Staged(
+                        last.process(),
+                        last.token(),
+                        new Staged.Range(last.listing().to(), Long.parseLong(event[1])),
+                        new Staged.Range(last.archive().to(), Long.parseLong(event[2].strip())));
+                staged.add(last);
             }
+            case "failed" ->
+                failure = Optional.of(
+                        switch (event[1]) {
+                            case "99" -> problem(TreeMessage.PAUSE_OTHER_WRITER);
+                            case "137" -> endedEarly();
+                            default -> problem(TreeMessage.PAUSE_FAILED, CommandResult.printable(event[2].strip()));
+                        });
+            case "thawed" -> {
+                length = Duration.ofMillis(Long.parseLong(event[2].strip()));
+                if (phase != Phase.FROZEN && length.isPositive()) {
+                    failure = Optional.of(overBudget(TreeMessage.PAUSE_NOT_FROZEN));
+                } else if (failure.isEmpty() && !event[1].equals("whole")) {
+                    failure = Optional.of(
+                            length.compareTo(budget) < 0 ? problem(TreeMessage.PAUSE_THAWED) : endedEarly());
+                }
+                phase = Phase.THAWED;
+            }
+            default -> throw new IOException(line);
         }
-        throw new EOFException();
     }
 
-    private Optional<Problem> runWhileFrozen(Runnable work) {
+    private void send(String line) {
         try {
-            work.run();
-            return Optional.empty();
-        } catch (Problem problem) {
-            return Optional.of(problem);
-        } finally {
-            try {
-                var _ = toHost.put("continue\n".getBytes(StandardCharsets.US_ASCII), HEARTBEAT_INTERVAL);
-            } catch (TimeoutException e) {
-                // The guard thaws without that line, and reports it.
-            }
+            var _ = toHost.put((line + "\n").getBytes(StandardCharsets.US_ASCII), HEARTBEAT_INTERVAL);
+        } catch (TimeoutException e) {
+            // The script gives up without that line, and the guard thaws.
         }
     }
 
@@ -220,7 +268,7 @@ public final class Pause implements AutoCloseable {
         };
     }
 
-    /** The input of the script: what is sent to it and, after the thaw, an empty line now and then. */
+    /** The input of the script: what is sent to it and, before the freeze and after the thaw, an empty line now and then. */
     private InputStream heartbeats() {
         return new BlockInput() {
             @Override
@@ -229,7 +277,7 @@ public final class Pause implements AutoCloseable {
                     try {
                         return toHost.take(HEARTBEAT_INTERVAL);
                     } catch (TimeoutException e) {
-                        if (length.isPositive()) {
+                        if (phase == Phase.READY || phase == Phase.THAWED) {
                             return ByteBuffer.wrap(new byte[] {'\n'});
                         }
                     }
@@ -238,8 +286,8 @@ public final class Pause implements AutoCloseable {
         };
     }
 
-    private Problem refusal(String reason, String detail, long bytes) {
-        var size = new ByteSize.Argument(bytes);
+    private Problem refusal(String reason, String detail) {
+        var size = new ByteSize.Argument(youngBytes());
         return switch (reason) {
             case "slow" -> overBudget(TreeMessage.PAUSE_TOO_LONG, size);
             case "space" -> problem(TreeMessage.PAUSE_NO_SPACE, size);

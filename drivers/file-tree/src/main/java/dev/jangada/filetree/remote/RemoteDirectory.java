@@ -231,9 +231,29 @@ public final class RemoteDirectory {
         return script.start(Command.Input.NONE, "staged", staged.archiveArguments());
     }
 
-    /** Whether a file has changed since a time on the host. */
-    public boolean hasChangedSince(Instant time) {
-        CommandResult result = script.run(Command.Input.NONE, "changed", excluded.findExpression(), seconds(time));
+    /**
+     * Looks briefly for names near the top.
+     *
+     * @param names a POSIX extended regular expression
+     * @return each name once; that of a directory ends with a slash
+     */
+    public List<String> findNames(String names) {
+        return script.run(Command.Input.NONE, "named", excluded.findExpression(), names)
+                .text()
+                .lines()
+                .filter(line -> line.matches("[df] .+"))
+                .map(line -> line.substring(2) + (line.startsWith("d") ? "/" : ""))
+                .toList();
+    }
+
+    /**
+     * Whether a file has changed since a time on the host.
+     *
+     * @param orDirectory whether changed directories count too, as after a deletion
+     */
+    public boolean hasChangedSince(Instant time, boolean orDirectory) {
+        CommandResult result = script.run(
+                Command.Input.NONE, "changed", excluded.findExpression(), seconds(time), orDirectory ? "d" : "f");
         return !result.text().equals("end");
     }
 

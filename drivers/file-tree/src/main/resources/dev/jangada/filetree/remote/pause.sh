@@ -2,7 +2,7 @@
 # Freezes control groups, stages what has changed in some directories, and thaws. See docs/design/pause.md.
 # Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
 # OTHER_WORK is how long Jangada works during the pause, or "none".
-# Each line of the output is an event for Pause.java.
+# Each line of the output is an event for Pause.java. It answers "ready" with "go", and ends its own work with "continue".
 set -u
 budget=$1 rehearsal_limit=$2 other_work=$3 parent=$4 members=$5 tree=$6
 shift 6
@@ -45,12 +45,12 @@ guard='
   done
   echo "thawed $result $(($(date +%s%3N) - start))"'
 
-# Sets groups: the parent if it has all members, because commands then still start in them and only wait. Otherwise the members.
+# Sets groups: the parents if they have all members, because commands then still start in them and only wait. Otherwise the members.
 find_groups() {
   groups=
   all=$(find "$hierarchy" -type d | grep -E "/[^/]*($(echo "$members" | tr ' ' '|'))[^/]*\$")
   common=$(echo "$all" | sed -nE "s#^(.*/($parent))/.*#\\1#p" | sort -u)
-  [ -d "$common" ] && ! echo "$all" | grep -qvF "$common/" || common=
+  [ -n "$common" ] && ! echo "$all" | grep -qvF "$(echo "$common" | sed 's#$#/#')" || common=
   for member in $members; do
     # A sandbox such as a virtual machine has no group with the processes of the container.
     echo "$all" | grep -F "$member" | while read -r group; do find "$group" -name cgroup.procs -exec cat {} +; done | grep -q . || return
@@ -130,6 +130,11 @@ fi
 # A process freezes only when its system call has returned, which can take long on a busy disk. It gets the time that the work leaves.
 patience=$(awk -v budget="$budget" -v staging=$took -v other="$other_work" \
   'BEGIN { other *= 1000; printf "%.0f", 1000 * budget - (staging > other ? staging : other) }')
+
+# Other nodes may still be rehearsing. Empty lines are heartbeats.
+echo ready
+while line=$(timeout 90 sh -c 'read -r line && echo "$line"') && [ -z "$line" ]; do :; done
+[ "$line" = go ] || exit 0
 
 await_freeze() {
   deadline=

@@ -160,7 +160,12 @@ case $action in
   changed)
     attach_for_reading
     export excluded="$1" since="$2"
-    inside sh -c "$young" sh -type f -printf changed -quit && printf end
+    inside sh -c "$young" sh \( -type f -o -type "$3" \) -printf changed -quit && printf end
+    ;;
+  named)
+    attach_for_reading
+    inside timeout 10 find . -xdev -maxdepth 4 -regextype posix-extended -regex "$1" -prune -o -regex ".*/($2)" -printf '%y %f\n' |
+      awk '!seen[$0]++ && ++count <= 1000'
     ;;
   mapped)
     # Prints the inodes of its file system that a process can write to through memory. A process that waits for other storage can block that.

@@ -98,6 +98,7 @@ public enum Setting implements Message {
     VOLUMES_EXCLUDE_PATHS("volumes.excludePaths", ValueType.PATH_PATTERNS, "[lost+found, '**/*.tmp']"),
     VOLUMES_SELECTOR("volumes.selector", ValueType.LABEL_SELECTOR, "tier!=cache"),
     VOLUMES_PAUSE("volumes.pause", ValueType.SWITCH, "true", "never"),
+    VOLUMES_PAUSE_TOGETHER("volumes.pauseTogether", ValueType.SWITCH, "true", "never"),
     VOLUMES_MAX_PAUSE("volumes.maxPause", ValueType.TIME_SPAN, "2s", "5s"),
     VOLUMES_DATABASE_COMMANDS("volumes.databaseCommands", ValueType.SWITCH, "true", "never"),
     VOLUMES_HOOKS("volumes.hooks", ValueType.SWITCH, "true", "never"),

@@ -183,6 +183,7 @@ public enum FindingType {
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
     NO_VOLUME_BACKUP(note(BACKUPS)),
     VOLUMES_STREAMED(note(BACKUPS)),
+    VOLUMES_APART(note(BACKUPS)),
     /** How to end the failures that no scheduled run will resolve. */
     MANUAL_VOLUMES_FAILED(note(BACKUPS).notifies(Topic.VOLUMES, "manual")),
     POST_HOOK_PENDING(degraded(BACKUPS).incident().notifies(Topic.VOLUMES, "hooks")),

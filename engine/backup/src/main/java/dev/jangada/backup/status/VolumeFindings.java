@@ -35,6 +35,14 @@ final class VolumeFindings {
         if (!volumes.unprotected().isEmpty()) {
             findings.add(unprotected(volumes, next));
         }
+        if (!volumes.apart().isEmpty()) {
+            findings.add(StatusFinding.of(
+                    FindingType.VOLUMES_APART,
+                    volumes.apart().firstEntry().getValue(),
+                    volumes.apart().size() - 1,
+                    StatusEvaluator.some(
+                            volumes.apart().keySet().stream().skip(1).toList())));
+        }
         volumes.fallback().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_STREAMED, why)));
         if (volumes.hasManualFailures()) {
             findings.add(StatusFinding.of(

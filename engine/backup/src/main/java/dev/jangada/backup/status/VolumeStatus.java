@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param failure why the newest run did not reach all volumes, or why its record cannot be read
  * @param gaps the volumes whose newest attempt failed, with the reason, by {@code NAMESPACE/NAME}
  * @param unprotected the databases whose newest copy is live and has no dump, each with the reason why it was not paused, unless pausing is off
+ * @param apart why the newest copies of an application are not from one instant, by namespace
  * @param fallback why the newest run that stored data streamed it through the API server
  * @param attempted when the newest run of any kind began
  * @param verification the newest check of the volume data, good or bad
@@ -33,6 +34,7 @@ public record VolumeStatus(
         Optional<LocalizedMessage> failure,
         SortedMap<String, LocalizedMessage> gaps,
         SortedMap<String, Optional<LocalizedMessage>> unprotected,
+        SortedMap<String, LocalizedMessage> apart,
         Optional<LocalizedMessage> fallback,
         Optional<Instant> attempted,
         Optional<EvidenceEntry> verification,

@@ -199,7 +199,7 @@ public final class BackupVolumes {
                 settings.onlyAnnotated(),
                 settings.hooks(),
                 settings.snapshots(),
-                new PauseRules(settings.maxPause()),
+                new PauseRules(settings.maxPause(), settings.pauseTogether()),
                 settings.databaseCommands(),
                 new SystemDirectories(settings.allowHostPaths()));
     }

@@ -28,6 +28,7 @@ public record DatabaseSetup(Path file, String text, Duration maxPause) {
         var editor = new SettingsEditor(SettingsFile.text(target.file()));
         editor.section(Setting.VOLUMES)
                 .put(Setting.VOLUMES_PAUSE.word(), true)
+                .put(Setting.VOLUMES_PAUSE_TOGETHER.word(), true)
                 .put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
         String text = editor.text();
         return Optional.of(new DatabaseSetup(
@@ -44,6 +45,7 @@ public record DatabaseSetup(Path file, String text, Duration maxPause) {
     public List<LocalizedMessage> notes() {
         return List.of(
                 LocalizedMessage.of(SetupMessage.PAUSE, maxPause.toSeconds()),
+                LocalizedMessage.of(SetupMessage.PAUSE_TOGETHER),
                 LocalizedMessage.of(SetupMessage.DATABASE_COMMANDS));
     }
 

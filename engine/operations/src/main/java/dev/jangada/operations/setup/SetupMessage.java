@@ -112,6 +112,7 @@ enum SetupMessage implements Message {
     SHEET_KEEP_REGISTRY,
     SENTENCES,
     PAUSE,
+    PAUSE_TOGETHER,
     WORKLOAD_DRILLS,
     NO_WORKLOAD_DRILLS,
     DATABASE_COMMANDS,

@@ -281,6 +281,9 @@ public final class SetupSummary {
                     .maxPause()
                     .ifPresent(limit -> notes.add(LocalizedMessage.of(SetupMessage.PAUSE, limit.toSeconds())));
         }
+        if (settings.volumes().pauseTogether() && !target.existing().volumes().pauseTogether()) {
+            notes.add(LocalizedMessage.of(SetupMessage.PAUSE_TOGETHER));
+        }
         if (settings.volumes().databaseCommands()
                 && !target.existing().volumes().databaseCommands()) {
             notes.add(LocalizedMessage.of(SetupMessage.DATABASE_COMMANDS));

@@ -95,7 +95,9 @@ record SetupVolumes(
             ObjectNode section = JsonNodeFactory.instance.objectNode().put("hooks", true);
             // Existing volume backups get these only from DatabaseSetup.
             if (!existing.volumes().enabled()) {
-                section.put(Setting.VOLUMES_PAUSE.word(), true).put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
+                section.put(Setting.VOLUMES_PAUSE.word(), true)
+                        .put(Setting.VOLUMES_PAUSE_TOGETHER.word(), true)
+                        .put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
             }
             Cluster cluster = draft.apply(section);
             if (!cluster.settings().volumes().enabled()) {

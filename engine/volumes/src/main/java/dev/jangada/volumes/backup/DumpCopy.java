@@ -6,6 +6,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.volumes.database.DumpStream;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -61,7 +62,8 @@ record DumpCopy(RunContext run, VolumeName name, String file, Optional<String> d
                     output.bytes(),
                     Duration.ZERO,
                     database,
-                    /* isUnprotected= */ false);
+                    /* isUnprotected= */ false,
+                    Membership.NONE);
             var storedDump = new StoredDump(
                     file, output.container().pod(), output.container().name(), output.bytes(), output.confirmsEnd());
             List<Remark> warnings =

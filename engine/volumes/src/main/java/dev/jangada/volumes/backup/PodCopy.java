@@ -2,6 +2,7 @@ package dev.jangada.volumes.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.filetree.remote.GroupPause;
 import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.KubeObject;
@@ -23,8 +24,8 @@ import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.LiveDatabase;
-import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
@@ -42,15 +43,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Backs up the volumes to which one Pod writes, or a single other volume. If they keep changing, it pauses the Pod; if that is not possible,
+ * Backs up the volumes of one {@link Member}. If they keep changing, it pauses the Pod; if that is not possible,
  * it uses the method of their database. See {@code docs/design/pause.md}.
  */
-final class PodCopy {
+final class PodCopy implements AutoCloseable {
 
     private final RunContext run;
+    private final Member member;
     private final Set<VolumeName> dumped;
     private final Map<VolumeName, Stored> stored;
     private final Map<VolumeName, Missing> gaps;
@@ -77,7 +80,7 @@ final class PodCopy {
      */
     PodCopy(
             RunContext run,
-            List<Copy> planned,
+            Member member,
             Set<VolumeName> dumped,
             Map<VolumeName, Stored> stored,
             Map<VolumeName, Missing> gaps) {
@@ -85,30 +88,87 @@ final class PodCopy {
         this.dumped = dumped;
         this.stored = stored;
         this.gaps = gaps;
-        this.pause = new PodPause(run);
+        this.member = member;
+        this.pause = new PodPause(run, member);
         // Snapshots last, because reading files can take hours.
-        this.copies = planned.stream()
+        this.copies = member.copies().stream()
                 .sorted(Comparator.comparing(copy -> copy.snapshotClass().isPresent()))
                 .map(copy -> new VolumeCopy(run, copy))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    void run() {
-        try {
-            forEach(this::begin);
-            if (copies.size() > 1) {
-                copies.stream().filter(VolumeCopy::isChanging).forEach(changing::add);
+    /** Reads the files and takes the snapshots, while the Pod runs. */
+    void begin() {
+        forEach(this::beginVolume);
+    }
+
+    /** Frees its buffers, because it has to wait for others. */
+    void flush() {
+        forEach(VolumeCopy::flush);
+    }
+
+    boolean isWrittenSince(Instant time) {
+        return copies.stream().anyMatch(copy -> copy.isWrittenSince(time));
+    }
+
+    /** Leaves less to stage after a long wait. */
+    void readStale() {
+        refresh(copy -> pause.readStale(List.of(copy)));
+    }
+
+    /** Makes its data newer than that of the members that are stored. */
+    void renew() {
+        refresh(VolumeCopy::renew);
+    }
+
+    /** A volume for which this fails keeps the data that it has. */
+    private void refresh(Consumer<VolumeCopy> step) {
+        for (VolumeCopy copy : copies) {
+            try {
+                step.accept(copy);
+            } catch (Problem problem) {
+                copy.warn(unlessInterrupted(problem).localized());
             }
-            pauseIfNeeded();
-            forEach(this::readSnapshot);
-            // A snapshot that could not be mounted has left a live copy.
-            pauseIfNeeded();
-            useOwnMethods();
-            Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::verdict));
-            forEach(copy -> store(copy, Objects.requireNonNull(verdicts.get(copy))));
-        } finally {
-            copies.forEach(VolumeCopy::close);
         }
+        flush();
+    }
+
+    /** Prepares its part in the pause of a group, or throws a {@link Problem}. */
+    PauseAttempt rehearse() {
+        return new PauseAttempt(run, member, pausable(), snapshotTime, true);
+    }
+
+    /** Takes the result of that pause, and returns why it has failed. */
+    Optional<LocalizedMessage> paused(PauseAttempt attempt, GroupPause.Outcome outcome, Instant time) {
+        protect(() -> pause.finish(attempt, outcome, time));
+        flush();
+        return pauseObstacle;
+    }
+
+    /**
+     * Makes the volumes consistent if they are not yet, stores them, and closes.
+     *
+     * @param instant that of the pause of its group
+     * @param isIdle whether nothing wrote to it while its group was copied
+     */
+    void finish(Optional<Instant> instant, boolean isIdle) {
+        if (copies.size() > 1) {
+            copies.stream().filter(VolumeCopy::isChanging).forEach(changing::add);
+        }
+        pauseIfNeeded();
+        forEach(this::readSnapshot);
+        // A snapshot that could not be mounted has left a live copy.
+        pauseIfNeeded();
+        useOwnMethods();
+        Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::verdict));
+        forEach(copy -> store(copy, Objects.requireNonNull(verdicts.get(copy)), instant, isIdle));
+        close();
+    }
+
+    @Override
+    public void close() {
+        copies.forEach(VolumeCopy::close);
+        copies.clear();
     }
 
     /** Does a step for each volume. One for which it fails becomes a gap. */
@@ -132,7 +192,7 @@ final class PodCopy {
         }
     }
 
-    private static Problem unlessInterrupted(RuntimeException failure) {
+    static Problem unlessInterrupted(RuntimeException failure) {
         if (!(failure instanceof Problem problem)) {
             throw failure;
         }
@@ -142,7 +202,7 @@ final class PodCopy {
         return problem;
     }
 
-    private void begin(VolumeCopy copy) {
+    private void beginVolume(VolumeCopy copy) {
         run.listener().progress(copy.planned().name(), 0, 0);
         copy.begin();
         if (copy.hasSnapshot()) {
@@ -173,20 +233,27 @@ final class PodCopy {
             pauseObstacle = Optional.of(LocalizedMessage.of(PauseMessage.PAUSE_OFF));
             return;
         }
-        // A device cannot be staged, and a snapshot that has been read is not read again.
-        List<VolumeCopy> pausable = copies.stream()
+        List<VolumeCopy> pausable = pausable();
+        protect(() -> pause.run(
+                pausable,
+                pausable.stream()
+                        .filter(copy -> facts(copy).database().isPresent())
+                        .toList(),
+                snapshotTime));
+    }
+
+    /** A device cannot be staged, and a snapshot that has been read is not read again. */
+    private List<VolumeCopy> pausable() {
+        return copies.stream()
                 .filter(copy -> copy.hasSnapshot()
                         || !(copy.reading().isSnapshot()
                                 || copy.reading().path().isBlock()))
                 .toList();
+    }
+
+    private void protect(Supplier<List<VolumeCopy>> paused) {
         try {
-            pause.run(
-                            pausable,
-                            pausable.stream()
-                                    .filter(copy -> facts(copy).database().isPresent())
-                                    .toList(),
-                            snapshotTime)
-                    .forEach(copy -> protectedBy.put(copy, Consistency.PAUSED));
+            paused.get().forEach(copy -> protectedBy.put(copy, Consistency.PAUSED));
         } catch (Problem problem) {
             pauseObstacle = Optional.of(unlessInterrupted(problem).localized());
         }
@@ -388,10 +455,17 @@ final class PodCopy {
         }
     }
 
-    private void store(VolumeCopy copy, Verdict verdict) {
+    private void store(VolumeCopy copy, Verdict verdict, Optional<Instant> instant, boolean isIdle) {
         VolumeName name = copy.planned().name();
         warn(copy, verdict);
-        VolumeCopy.Result result = copy.store(verdict, pause.length());
+        VolumeCopy.Result result = copy.store(
+                verdict,
+                pause.length(),
+                new Membership(
+                        member.group(),
+                        member.role() == Member.Role.STANDBY,
+                        isIdle,
+                        instant.filter(_ -> verdict.consistency() == Consistency.PAUSED)));
         stored.put(name, result.stored());
         result.gap().ifPresent(reason -> gaps.put(name, new Missing(name, reason)));
         run.listener().finished(name);

@@ -12,6 +12,14 @@ final class Turns {
     private final Map<String, Semaphore> nodes = new ConcurrentHashMap<>();
     private final Map<String, Semaphore> namespaces = new ConcurrentHashMap<>();
 
+    private final Semaphore groups = new Semaphore(1, true);
+    private final Semaphore reads;
+
+    /** @param reads how many volumes may be read at once, which limits the memory */
+    Turns(int reads) {
+        this.reads = new Semaphore(reads, true);
+    }
+
     /** The right to read or pause. */
     interface Turn extends AutoCloseable {
         @Override
@@ -24,7 +32,26 @@ final class Turns {
      * @throws CancellationException if the thread is interrupted
      */
     Turn toRead(VolumePath path) {
-        return take(nodes, path.host().node());
+        Turn node = take(nodes, path.host().node());
+        try {
+            Turn read = take(reads);
+            return () -> {
+                read.close();
+                node.close();
+            };
+        } catch (CancellationException e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Waits until no other group is being paused. Two could each occupy a part of the Jobs, and wait for the rest.
+     *
+     * @throws CancellationException if the thread is interrupted
+     */
+    Turn toPauseGroup() {
+        return take(groups);
     }
 
     /**
@@ -37,7 +64,10 @@ final class Turns {
     }
 
     private static Turn take(Map<String, Semaphore> all, String name) {
-        Semaphore turn = all.computeIfAbsent(name, _ -> new Semaphore(1, true));
+        return take(all.computeIfAbsent(name, _ -> new Semaphore(1, true)));
+    }
+
+    private static Turn take(Semaphore turn) {
         try {
             turn.acquire();
         } catch (InterruptedException e) {

@@ -15,6 +15,7 @@ import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumeSource;
+import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
@@ -27,15 +28,15 @@ import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
+import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeWriters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +74,11 @@ public final class VolumeBackupRun {
     private final Map<VolumeName, Stored> stored = new ConcurrentSkipListMap<>();
     private final Map<VolumeName, Missing> gaps = new ConcurrentSkipListMap<>();
 
-    private VolumeBackupRun(RunContext run) {
+    private final SeparateCopies separate = new SeparateCopies();
+    private final VolumeRuns earlier;
+
+    private VolumeBackupRun(RunContext run, VolumeRuns earlier) {
+        this.earlier = earlier;
         this.run = run;
     }
 
@@ -107,22 +112,25 @@ public final class VolumeBackupRun {
         VolumeCatalog catalog = store.catalog(Optional.of(request.origin().cluster()));
         try (var temporary = new TemporaryObjects(api, request.stateFolder(), warn);
                 VolumeWriters writers = store.writers()) {
-            var backups = new VolumeBackupRun(new RunContext(
-                    api,
-                    hosts,
-                    temporary,
-                    options,
-                    hooks,
-                    new SnapshotTimeouts(),
-                    new StalledStorage(request.transfer().stallTimeout()),
-                    writers,
-                    catalog,
-                    request.origin(),
-                    request.transfer(),
-                    request.timeout(),
-                    store.clock(),
-                    listener,
-                    new Turns()));
+            var backups = new VolumeBackupRun(
+                    new RunContext(
+                            api,
+                            hosts,
+                            temporary,
+                            options,
+                            hooks,
+                            new SnapshotTimeouts(),
+                            new StalledStorage(request.transfer().stallTimeout()),
+                            writers,
+                            catalog,
+                            request.origin(),
+                            request.transfer(),
+                            request.timeout(),
+                            store.clock(),
+                            listener,
+                            // Jobs have limits of their own.
+                            new Turns(hosts.usesJobs() ? Integer.MAX_VALUE : hosts.parallel())),
+                    store.runs());
             backups.storeInTime(plan, started.plus(request.timeout()));
             return new VolumeRun(
                     request.origin(),
@@ -171,58 +179,72 @@ public final class VolumeBackupRun {
                     command.claimsCoveredBy(result.pod())
                             .forEach(claim -> dumped.add(new VolumeName(command.namespace(), claim)));
                 }));
-        List<Copy> postponed = copy(
-                plan.copies(), dumped, copy -> run.stalled().has(copy.volume().tree()));
-        var _ = copy(postponed, dumped, _ -> false);
+        List<Member> members = Roles.assign(run, Member.of(quickestFirst(plan.copies())));
+        boolean hasApplications =
+                members.stream().map(Member::application).distinct().count() < members.size();
+        Set<VolumeName> late = hasApplications ? timedOutLastTime() : Set.of();
+        Predicate<Member> isSlow =
+                member -> member.copies().stream().map(Copy::name).anyMatch(late::contains);
+        members.stream()
+                .filter(isSlow)
+                .forEach(member -> separate.leftOut(member, LocalizedMessage.of(PauseMessage.GROUP_WAS_SLOW)));
+        boolean together = run.options().pause().together();
+        List<Member> postponed = copy(
+                new CopyQueue(members, together, isSlow),
+                dumped,
+                copy -> run.stalled().has(copy.volume().tree()));
+        var _ = copy(new CopyQueue(postponed, together, isSlow), dumped, _ -> false);
+        separate.report(members, together, stored);
         return true;
     }
 
-    /** Returns the volumes that it has left out, because all those of their Pod had to wait. */
-    private List<Copy> copy(List<Copy> copies, Set<VolumeName> dumped, Predicate<Copy> mustWait) {
-        var postponed = new ConcurrentLinkedQueue<Copy>();
-        Workers.forEach(queues(copies), run.hosts().parallel(), queue -> {
-            for (List<Copy> group : queue) {
-                if (group.stream().allMatch(mustWait)) {
-                    postponed.addAll(group);
-                } else {
-                    new PodCopy(run, group, dumped, stored, gaps).run();
-                }
-            }
-            nodeOf(queue.getFirst()).ifPresent(run.hosts()::release);
-        });
+    /** Returns the members that it has left out, because all their volumes had to wait. */
+    private List<Member> copy(CopyQueue queue, Set<VolumeName> dumped, Predicate<Copy> mustWait) {
+        var postponed = new ConcurrentLinkedQueue<Member>();
+        queue.run(
+                run.hosts().parallel(),
+                step -> {
+                    var now = new ArrayList<Member>();
+                    step.forEach(member -> (member.copies().stream().allMatch(mustWait) ? postponed : now).add(member));
+                    try (var group = new GroupCopy(
+                            run, now, member -> new PodCopy(run, member, dumped, stored, gaps), separate)) {
+                        group.run();
+                    }
+                },
+                run.hosts()::release);
         return List.copyOf(postponed);
     }
 
-    /**
-     * One queue for each node, so that no worker waits for a busy node while another node is idle. The volumes that were quickest last
-     * time come first, and new ones last, so that a large volume that hits the time limit does not keep the others from being read.
-     */
-    private Collection<List<List<Copy>>> queues(List<Copy> copies) {
+    /** The first backup of a large volume can take several runs. The rest of its application must not wait for it each time. */
+    private Set<VolumeName> timedOutLastTime() {
+        try {
+            return earlier.list(Optional.of(run.origin().cluster())).stream()
+                    .filter(VolumeRuns.Entry::isFull)
+                    .max(VolumeRuns.WRITING_ORDER)
+                    .filter(last -> last.gaps() > 0)
+                    .stream()
+                    .flatMap(last -> earlier.read(last).gaps().stream())
+                    .filter(gap -> gap.reason().code().equals(VolumeBackupMessage.RUN_TIMED_OUT.code()))
+                    .map(Missing::name)
+                    .collect(Collectors.toSet());
+        } catch (Problem oldDamage) {
+            return Set.of();
+        }
+    }
+
+    /** New volumes come last, so that a large one that hits the time limit does not keep the others from being read. */
+    private List<Copy> quickestFirst(List<Copy> copies) {
         var lastTook = new HashMap<VolumeName, Duration>();
         run.catalog().all().stream()
                 .sorted(Comparator.comparing(VolumeBackup::time))
                 .forEach(backup -> lastTook.put(
                         backup.name(),
                         Duration.between(backup.time(), backup.summary().finished())));
-        List<Copy> sorted = copies.stream()
+        return copies.stream()
                 .sorted(Comparator.comparing((Copy copy) -> lastTook.getOrDefault(copy.name(), run.timeout()))
                         .thenComparingLong(
                                 copy -> VolumeSource.capacity(copy.volume().tree())))
                 .toList();
-        // The volumes of a Pod are copied together, when its slowest one has its turn.
-        Map<String, List<Copy>> groups = sorted.reversed().stream()
-                .collect(Collectors.groupingBy(Copy::group, LinkedHashMap::new, Collectors.toList()));
-        return List.copyOf(groups.values()).reversed().stream()
-                .map(List::reversed)
-                .collect(Collectors.groupingBy(
-                        group -> nodeOf(group).orElse(group.getFirst().name().toString()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values();
-    }
-
-    private static Optional<String> nodeOf(List<Copy> group) {
-        return group.stream().flatMap(copy -> copy.node().stream()).findFirst();
     }
 
     private void attempt(VolumeName name, Runnable work) {

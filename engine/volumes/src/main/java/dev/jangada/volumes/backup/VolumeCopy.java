@@ -28,6 +28,7 @@ import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.plan.PlanMessage;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlanner;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.PodConstraints;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -83,7 +84,12 @@ final class VolumeCopy implements AutoCloseable {
     record Result(Stored stored, Optional<Remark> gap) {}
 
     /** The state of a volume when reading began. */
-    record Start(Instant time, List<ObjectNode> users, VolumeMethod method, boolean withHooks) {}
+    record Start(Instant time, List<ObjectNode> users, VolumeMethod method, boolean withHooks) {
+
+        Start at(Instant other) {
+            return new Start(other, users, method, withHooks);
+        }
+    }
 
     /**
      * The data that would be stored now.
@@ -178,7 +184,34 @@ final class VolumeCopy implements AutoCloseable {
     void replaceSnapshot(SnapshotClone taken, Instant time) {
         Start start = start();
         dropSnapshot();
-        snapshot = new Taken(taken, new Start(time, start.users(), start.method(), start.withHooks()));
+        snapshot = new Taken(taken, start.at(time));
+    }
+
+    /** Takes another snapshot, or reads what has changed. Its copy then begins now. */
+    void renew() {
+        Instant now = run.clock().instant();
+        if (hasSnapshot()) {
+            SnapshotClone another = newSnapshot();
+            try {
+                another.take(planned.snapshotClass().orElseThrow());
+            } catch (RuntimeException e) {
+                another.close();
+                throw e;
+            }
+            replaceSnapshot(another, now);
+        } else {
+            readFiles();
+            reading = new Reading(
+                    reading().tree(),
+                    reading().path(),
+                    start().at(now),
+                    reading().began());
+        }
+    }
+
+    /** Uploads what it has read so far. */
+    void flush() {
+        Optional.ofNullable(writer).ifPresent(open -> open.snapshot().flush());
     }
 
     private boolean needsSnapshot(List<ObjectNode> users) {
@@ -315,14 +348,23 @@ final class VolumeCopy implements AutoCloseable {
             return reading().tree().youngBytes() > 0
                     || !reading().tree().changed().isEmpty();
         }
+        return hasChangedSince(start().time(), false);
+    }
+
+    /** Whether anything in the volume may have changed since shortly before a time. */
+    boolean isWrittenSince(Instant time) {
+        return (!hasSnapshot() && isChanging()) || hasChangedSince(time, true);
+    }
+
+    private boolean hasChangedSince(Instant time, boolean orDirectory) {
         try {
             if (planned.source().isBlock() || start().users().stream().noneMatch(Pods::isRunning)) {
                 return !start().users().isEmpty();
             }
             RemoteDirectory directory = openFiles(run.transfer());
-            Duration age = Duration.between(start().time(), run.clock().instant());
+            Duration age = Duration.between(time, run.clock().instant());
             return directory.hasChangedSince(
-                    directory.checkedAt().minus(age).minus(run.transfer().settleTime()));
+                    directory.checkedAt().minus(age).minus(run.transfer().settleTime()), orDirectory);
         } catch (Problem unknown) {
             return true;
         }
@@ -417,7 +459,7 @@ final class VolumeCopy implements AutoCloseable {
      *
      * @param pause how long its Pod was frozen
      */
-    Result store(Verdict verdict, Duration pause) {
+    Result store(Verdict verdict, Duration pause, Membership membership) {
         CapturedTree tree = reading().tree();
         VolumePath path = reading().path();
         Start start = reading().start();
@@ -444,7 +486,8 @@ final class VolumeCopy implements AutoCloseable {
                         tree.bytes(),
                         pause,
                         verdict.database().map(Database::product),
-                        verdict.isUnprotected()),
+                        verdict.isUnprotected(),
+                        membership),
                 Optional.of(planned.claim()),
                 Optional.of(planned.volume()),
                 path.host().node(),

@@ -11,6 +11,10 @@ import java.util.List;
 
 /** PostgreSQL. Its own method is the {@link PostgresBackupMode}. */
 public record Postgresql() implements DatabaseServer {
+
+    /** A regular expression for the files in the data directory of a standby, since version 12 and before. */
+    public static final String STANDBY_FILES = "standby[.]signal|recovery[.]conf";
+
     private static final String CONTROL_FILE = "global/pg_control";
 
     @Override

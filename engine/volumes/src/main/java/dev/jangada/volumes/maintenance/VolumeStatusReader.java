@@ -54,6 +54,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         var gaps = new TreeMap<String, LocalizedMessage>();
         var stored = new HashSet<String>();
         var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
+        var apart = new TreeMap<String, LocalizedMessage>();
         try {
             for (VolumeRuns.Entry entry : entries.subList(first, entries.size())) {
                 VolumeRun run = new VolumeStore(repository).runs().read(entry);
@@ -67,6 +68,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                         .filter(volume -> volume.method() != VolumeMethod.DUMP)
                         .forEach(volume -> stored.add(volume.name().toString()));
                 run.stored().forEach(volume -> noteProtection(volume, unprotected));
+                noteInstants(run, apart);
                 if (run.pvcs() > 0) {
                     fallback = run.fallback().map(Remark::localized);
                 }
@@ -105,11 +107,20 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 failure,
                 gaps,
                 unprotected,
+                apart,
                 fallback,
                 attempted,
                 verification,
                 stored,
                 use(runs, entries, snapshots)));
+    }
+
+    private static void noteInstants(VolumeRun run, Map<String, LocalizedMessage> apart) {
+        run.stored().forEach(volume -> apart.remove(volume.summary().name().namespace()));
+        run.stored()
+                .forEach(volume -> volume.warnings().stream()
+                        .filter(warning -> warning.code().equals(PauseMessage.NO_COMMON_INSTANT.code()))
+                        .forEach(warning -> apart.put(volume.summary().name().namespace(), warning.localized())));
     }
 
     private static void noteProtection(VolumeRun.Stored volume, Map<String, Optional<LocalizedMessage>> unprotected) {

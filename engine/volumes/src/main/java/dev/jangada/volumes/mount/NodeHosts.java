@@ -130,6 +130,11 @@ public final class NodeHosts implements AutoCloseable {
         return transport.map(NodeTransport::parallel).orElse(MAX_PARALLEL_STREAMS);
     }
 
+    /** Whether commands can run on only {@link #parallel} nodes at once. */
+    public boolean usesJobs() {
+        return transport.isPresent();
+    }
+
     /** Tells that the work on a node is probably done. */
     public void release(String node) {
         transport.ifPresent(nodes -> nodes.release(node));

@@ -8,6 +8,7 @@ public enum PauseMessage implements Message {
     PAUSE_OFF,
     PAUSE_WITHOUT_WRITER,
     PAUSE_SEVERAL_WRITERS,
+    PAUSE_SEVERAL_NODES,
     PAUSE_OPTED_OUT,
     PAUSE_SYSTEM_POD,
     PAUSE_NEEDS_CONSENT,
@@ -16,5 +17,12 @@ public enum PauseMessage implements Message {
     PAUSE_STRICT_PROBE,
     LIMIT_OF_PROBE,
     LIMIT_OF_GRACE_PERIOD,
-    PAUSE_LEFT_OUT
+    PAUSE_LEFT_OUT,
+    NO_COMMON_INSTANT,
+    GROUP_OFF,
+    GROUP_TOO_LARGE,
+    GROUP_LEFT_OUT,
+    GROUP_WAS_IDLE,
+    GROUP_WAS_SLOW,
+    GROUP_NOT_IN_TIME
 }

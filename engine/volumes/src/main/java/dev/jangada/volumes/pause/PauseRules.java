@@ -22,13 +22,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the Pod that writes to a PVC may be paused. The rules are in {@code docs/design/pause.md}.
+ * Decides whether the Pods that write to a PVC may be paused. The rules are in {@code docs/design/pause.md}.
  *
  * @param maxPause empty if the settings do not allow pauses
+ * @param together whether several Pods may be paused at once
  */
-public record PauseRules(Optional<Duration> maxPause) {
+public record PauseRules(Optional<Duration> maxPause, boolean together) {
+
+    /** On a Pod or its PVCs, names the part of its namespace that it belongs to. */
+    public static final String GROUP_ANNOTATION = "jangada.dev/pause-group";
 
     private static final String PAUSE_ANNOTATION = "jangada.dev/pause";
+
+    /** So many Pods of a namespace are frozen at once, at most. */
+    public static final int MAX_PODS = 12;
 
     private static final int DEFAULT_GRACE_SECONDS = 30;
 
@@ -43,11 +50,41 @@ public record PauseRules(Optional<Duration> maxPause) {
             "jangada|kine|kube-apiserver|k3s|k0s|coredns|ceph|minio|seaweedfs|garage|versitygw|rest-server|.*(nfs|ganesha|gluster|samba).*");
 
     /**
-     * A Pod that may be paused.
+     * The Pods of one node that may be paused.
      *
      * @param budget for how long
      */
-    public record Target(JsonNode pod, Pause.Groups groups, Pause.Budget budget) {}
+    public record Target(List<JsonNode> pods, Pause.Groups groups, Pause.Budget budget) {
+
+        public String node() {
+            return Pods.node(pods.getFirst());
+        }
+
+        /** Whether its peers elect a new leader if they run for a second without it. */
+        public boolean electsQuickly() {
+            return pods.stream().anyMatch(PauseRules::runsEtcd);
+        }
+
+        /** The Pods of both, with the shorter budget. */
+        public Target and(Target other) {
+            if (groups.members().containsAll(other.groups.members())) {
+                return this;
+            }
+            return new Target(
+                    Stream.concat(pods.stream(), other.pods.stream()).distinct().toList(),
+                    new Pause.Groups(
+                            groups.parent() + "|" + other.groups.parent(),
+                            Stream.concat(groups.members().stream(), other.groups.members().stream())
+                                    .distinct()
+                                    .toList()),
+                    budget.time().compareTo(other.budget.time()) <= 0 ? budget : other.budget);
+        }
+    }
+
+    /** These rules for one Pod at a time. */
+    public PauseRules alone() {
+        return new PauseRules(maxPause, false);
+    }
 
     /** The Pods among the users of a PVC that can write to it. */
     public static <T extends JsonNode> List<T> writers(JsonNode claim, List<T> users) {
@@ -67,22 +104,29 @@ public record PauseRules(Optional<Duration> maxPause) {
     }
 
     /**
-     * The Pod to pause for a PVC.
+     * The Pods to pause for a PVC.
      *
      * @param hasHooks whether hooks run around the read. What a pre hook has prepared would be gone during the pause
-     * @throws Problem if there is none that may be paused
+     * @throws Problem if there is none, or one may not be paused
      */
     public Target target(JsonNode claim, List<? extends JsonNode> users, boolean hasHooks) {
         Duration limit = maxPause.orElseThrow(() -> refusal(PauseMessage.PAUSE_OFF));
         List<? extends JsonNode> writers = writers(claim, users);
-        if (writers.size() != 1) {
-            throw writers.isEmpty()
-                    ? refusal(PauseMessage.PAUSE_WITHOUT_WRITER)
-                    : refusal(
-                            PauseMessage.PAUSE_SEVERAL_WRITERS,
-                            writers.stream().limit(3).map(VolumeApi::name).collect(Collectors.joining(", ")));
+        String names = writers.stream().limit(3).map(VolumeApi::name).collect(Collectors.joining(", "));
+        // One node does not see at once what another has written to network storage.
+        if (writers.stream().map(Pods::node).distinct().count() > 1) {
+            throw refusal(PauseMessage.PAUSE_SEVERAL_NODES, names);
         }
-        JsonNode pod = writers.getFirst();
+        if (writers.size() > (together ? MAX_PODS : 1)) {
+            throw refusal(PauseMessage.PAUSE_SEVERAL_WRITERS, names, MAX_PODS);
+        }
+        return writers.stream()
+                .map(pod -> targetOf(pod, claim, hasHooks, limit))
+                .reduce(Target::and)
+                .orElseThrow(() -> refusal(PauseMessage.PAUSE_WITHOUT_WRITER));
+    }
+
+    private static Target targetOf(JsonNode pod, JsonNode claim, boolean hasHooks, Duration limit) {
         String name = VolumeApi.name(pod);
         boolean claimConsents = consents("PVC", claim);
         boolean hasConsent = consents("Pod", pod) || claimConsents;
@@ -122,7 +166,7 @@ public record PauseRules(Optional<Duration> maxPause) {
         // The cgroupfs driver names the group podUID, and systemd kubepods-QOS-podUID.slice with underscores in the
         // UID.
         String uid = VolumeApi.uid(pod).replaceAll("[^0-9a-f]", "[-_]");
-        return new Target(pod, new Pause.Groups("[a-z-]*pod" + uid + "([.]slice)?", ids), budget);
+        return new Target(List.of(pod), new Pause.Groups("[a-z-]*pod" + uid + "([.]slice)?", ids), budget);
     }
 
     /** The shortest of the setting, and of the times that the probes and the grace period allow. */
@@ -185,14 +229,18 @@ public record PauseRules(Optional<Duration> maxPause) {
         return spec.path("hostNetwork").asBoolean()
                 || spec.path("hostPID").asBoolean()
                 || pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
-                // By default, it elects a new leader after one second.
-                || Pods.containers(pod).map(Pods::imageName).anyMatch("etcd"::equals)
+                || runsEtcd(pod)
                 // An init container that has set a sysctl, as Elasticsearch has one, no longer runs.
                 || Stream.concat(
                                 spec.path("containers").valueStream(),
                                 spec.path("initContainers").valueStream().filter(init -> init.has("restartPolicy")))
                         .anyMatch(container ->
                                 container.at("/securityContext/privileged").asBoolean());
+    }
+
+    /** By default, it elects a new leader after one second. */
+    private static boolean runsEtcd(JsonNode pod) {
+        return Pods.containers(pod).map(Pods::imageName).anyMatch("etcd"::equals);
     }
 
     private static Problem refusal(PauseMessage message, Object... arguments) {

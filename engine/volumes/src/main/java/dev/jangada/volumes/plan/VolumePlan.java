@@ -49,9 +49,14 @@ public record VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps
 
         /** The same for all PVCs to which one Pod alone writes, because they are copied together. */
         public String group() {
-            List<ObjectNode> writers = PauseRules.writers(
-                    claim.tree(), users.stream().map(KubeObject::tree).toList());
+            List<ObjectNode> writers = writers();
             return writers.size() == 1 ? VolumeApi.uid(writers.getFirst()) : name().toString();
+        }
+
+        /** The Pods that can write to the PVC. */
+        public List<ObjectNode> writers() {
+            return PauseRules.writers(
+                    claim.tree(), users.stream().map(KubeObject::tree).toList());
         }
 
         /** The database that the image of a container reveals, if that can write to the PVC. */

@@ -161,6 +161,7 @@ final class RecordJson {
         if (summary.isUnprotected()) {
             json.put("unprotected", true);
         }
+        summary.membership().fields().forEach(json::put);
         return name(json, summary.name())
                 .put("method", summary.method().storedCode())
                 .put("consistency", consistency.compatible().storedCode())
@@ -185,7 +186,8 @@ final class RecordJson {
                 json.path("bytes").asLong(),
                 Duration.ofMillis(json.path("pauseMillis").asLong()),
                 Optional.ofNullable(json.path("database").textValue()),
-                json.path("unprotected").asBoolean());
+                json.path("unprotected").asBoolean(),
+                Membership.of(field -> Optional.ofNullable(json.path(field).textValue())));
     }
 
     private static ObjectNode name(ObjectNode json, VolumeName name) {

@@ -15,6 +15,7 @@ enum StoreMessage implements Message {
     MEANS_PAUSED,
     MEANS_BACKUP_MODE,
     WITH_PAUSE,
+    WITH_GROUP_PAUSE,
     NOT_PROTECTED,
     FAILURES_LOST
 }

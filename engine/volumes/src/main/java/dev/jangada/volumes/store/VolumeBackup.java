@@ -100,6 +100,7 @@ public record VolumeBackup(
         if (summary.isUnprotected()) {
             tags.add(UNPROTECTED_TAG);
         }
+        summary.membership().fields().forEach((key, value) -> tags.add(tag(key, value)));
         if (summary.withHooks()) {
             tags.add(HOOKS_TAG);
         }
@@ -171,7 +172,8 @@ public record VolumeBackup(
                                     .map(Long::parseLong)
                                     .orElse(0L)),
                             tags.find("database"),
-                            snapshot.tags().contains(UNPROTECTED_TAG)),
+                            snapshot.tags().contains(UNPROTECTED_TAG),
+                            Membership.of(tags::find)),
                     (int) tags.number("dumps"),
                     (int) tags.number("warnings"),
                     snapshot.tags()));

@@ -28,7 +28,8 @@ public record VolumeSummary(
         long bytes,
         Duration pause,
         Optional<String> database,
-        boolean isUnprotected) {
+        boolean isUnprotected,
+        Membership membership) {
 
     /** A backup without a pause or a known database. */
     public VolumeSummary(
@@ -51,7 +52,8 @@ public record VolumeSummary(
                 bytes,
                 Duration.ZERO,
                 Optional.empty(),
-                false);
+                false,
+                Membership.NONE);
     }
 
     /** Whether it is a dump that no annotation asked for. Those are made only on days when a pause does not fit. */
@@ -63,7 +65,10 @@ public record VolumeSummary(
     public LocalizedMessage consistencyLabel() {
         LocalizedMessage label = consistency.label(withHooks);
         if (consistency == Consistency.PAUSED) {
-            return LocalizedMessage.of(StoreMessage.WITH_PAUSE, label, pause.toMillis() / 1000.0);
+            return LocalizedMessage.of(
+                    membership.instant().isPresent() ? StoreMessage.WITH_GROUP_PAUSE : StoreMessage.WITH_PAUSE,
+                    label,
+                    pause.toMillis() / 1000.0);
         }
         return isUnprotected ? LocalizedMessage.of(StoreMessage.NOT_PROTECTED, label) : label;
     }

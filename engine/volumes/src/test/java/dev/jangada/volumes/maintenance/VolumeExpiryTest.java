@@ -12,6 +12,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -74,7 +75,8 @@ class VolumeExpiryTest {
                 bytes,
                 Duration.ZERO,
                 Optional.of("MongoDB"),
-                isUnprotected);
+                isUnprotected,
+                Membership.NONE);
         volumes.add(new VolumeBackup(id(name + day), id(name + day), id("tree"), origin, summary, 0, 0, List.of()));
         return new VolumeRun.Stored(id(name + day), summary, 0, List.of(), List.of());
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PauseRulesTest {
 
-    private static final PauseRules RULES = new PauseRules(Optional.of(Duration.ofSeconds(5)));
+    private static final PauseRules RULES = new PauseRules(Optional.of(Duration.ofSeconds(5)), false);
     private static final String ID = "0123456789abcdef";
 
     private final ObjectNode claim = json("{'metadata': {'name': 'data', 'namespace': 'shop'}}");
@@ -140,10 +140,34 @@ class PauseRulesTest {
     }
 
     @Test
+    void theWritersOnOneNodeArePausedTogetherAndEachKeepsItsRules() {
+        var together = new PauseRules(RULES.maxPause(), true);
+        ObjectNode second = pod("/status/containerStatuses/0", "'containerID': 'cri-o://fedcba9876543210'");
+        second.withObject("/metadata").put("uid", "cd-34");
+        second.withObject("/spec").put("terminationGracePeriodSeconds", 2);
+        List<ObjectNode> writers = List.of(pod("/spec", ""), second);
+
+        PauseRules.Target target = together.target(claim, writers, false);
+        assertThat(target.groups().members()).containsExactly(ID, "fedcba9876543210");
+        assertThat(List.of("podab-12", "podcd-34"))
+                .allMatch(name -> name.matches(target.groups().parent()));
+        assertThat(target.budget().time()).hasSeconds(1);
+
+        second.withObject("/metadata/annotations").put("jangada.dev/pause", "false");
+        assertThat(together.obstacle(claim, writers, false))
+                .map(LocalizedMessage::message)
+                .contains(PauseMessage.PAUSE_OPTED_OUT);
+        second.withObject("/spec").put("nodeName", "node2");
+        assertThat(together.obstacle(claim, writers, false))
+                .map(LocalizedMessage::message)
+                .contains(PauseMessage.PAUSE_SEVERAL_NODES);
+    }
+
+    @Test
     void theSettingsTheHooksAndThePvcDecideToo() {
         List<ObjectNode> users = List.of(pod("/spec", ""));
 
-        assertThat(new PauseRules(Optional.empty()).obstacle(claim, users, false))
+        assertThat(new PauseRules(Optional.empty(), false).obstacle(claim, users, false))
                 .map(LocalizedMessage::message)
                 .contains(PauseMessage.PAUSE_OFF);
         assertThat(RULES.obstacle(claim, users, true))

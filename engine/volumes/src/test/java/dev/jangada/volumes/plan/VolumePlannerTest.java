@@ -98,7 +98,7 @@ class VolumePlannerTest {
                 onlyAnnotated,
                 hooks,
                 true,
-                new PauseRules(Optional.empty()),
+                new PauseRules(Optional.empty(), false),
                 false,
                 SystemDirectories.NONE);
     }

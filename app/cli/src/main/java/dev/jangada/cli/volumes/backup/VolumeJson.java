@@ -83,6 +83,7 @@ public final class VolumeJson {
     /** Adds what is known about the pause and the database of a volume backup. */
     public static ObjectNode addProtection(ObjectNode json, VolumeSummary summary) {
         summary.database().ifPresent(product -> json.put("database", product));
+        summary.membership().instant().ifPresent(instant -> json.put("instant", instant.toString()));
         return json.put("pauseSeconds", summary.pause().toMillis() / 1000.0)
                 .put("unprotected", summary.isUnprotected());
     }

@@ -16,6 +16,7 @@ import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.lock.LockTiming;
 import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -176,7 +177,8 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     lost.isPresent() ? 0 : motd.length + (isDump ? 0 : LOGO.length),
                     Duration.ZERO,
                     database,
-                    name.name().equals("sqlite"));
+                    name.name().equals("sqlite"),
+                    Membership.NONE);
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
             return writer.finish(VolumeRecord.withoutClaim(summary, "node1", dumps, warnings));
