@@ -14,6 +14,7 @@ import dev.jangada.volumes.exec.RestoreHooks;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.restore.BoundVolume;
+import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -177,6 +178,7 @@ final class LostVolumeSurvey {
         if (!written.isEmpty()) {
             Stream.concat(source.catalog().damaged().stream(), source.warnings(written).stream())
                     .forEach(problem -> warnings.add(problem.localized()));
+            warnings.addAll(UnfitCopies.warnings(source.store(), written));
         }
         return new VolumeFindings(
                 volumes.stream()

@@ -19,6 +19,7 @@ import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.exec.RestoreHooks;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
@@ -110,11 +111,13 @@ final class SourceData implements VolumeBackups {
                 .filter(name -> options.isPresent() && options.get().selection().wantsNamespace(name.namespace()))
                 .forEach(name -> notes.add(
                         Reason.of(RestoreMessage.BECAUSE, volumes.missing(name).localized())));
-        volumes.warnings(entries.stream()
-                        .filter(PlanEntry::writesData)
-                        .flatMap(entry -> backup(entry.source()).stream())
-                        .toList())
-                .forEach(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
+        List<VolumeBackup> written = entries.stream()
+                .filter(PlanEntry::writesData)
+                .flatMap(entry -> backup(entry.source()).stream())
+                .toList();
+        UnfitCopies.warnings(volumes.store(), written)
+                .forEach(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning)));
+        volumes.warnings(written).forEach(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
         entries.stream()
                 .filter(entry ->
                         entry.has(PlannedData.Use.KEPT) && find(entry.source()).isPresent())

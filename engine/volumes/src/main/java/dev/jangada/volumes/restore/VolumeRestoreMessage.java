@@ -21,5 +21,10 @@ public enum VolumeRestoreMessage implements Message {
     NO_SUCH_SET,
     NO_PVCS,
     SEVERAL_WORKLOADS,
-    REPLICAS_LACK_BACKUP
+    REPLICAS_LACK_BACKUP,
+    STANDBY_AHEAD,
+    STANDBY_BEHIND,
+    MEMBERS_APART,
+    FILES_BEHIND,
+    GALERA_NEEDS_BOOTSTRAP
 }

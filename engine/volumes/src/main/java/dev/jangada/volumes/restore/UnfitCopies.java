@@ -1,0 +1,184 @@
+package dev.jangada.volumes.restore;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.StoredTree;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.NodeType;
+import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.Postgresql;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeSummary;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Warns of volume backups that are each consistent, and may not work together. It also judges those of earlier releases. */
+public final class UnfitCopies {
+
+    /** Data directories are near the top. */
+    private static final int MAX_DIRECTORIES = 50;
+
+    private static final String GALERA_FILE = "grastate[.]dat";
+
+    /**
+     * One of the restored volumes.
+     *
+     * @param pod the name of a Pod that used it
+     */
+    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby) {
+
+        String name() {
+            return summary.name().toString();
+        }
+
+        /** Two copies in which nothing changed give no reason to doubt them. */
+        boolean isApartFrom(Part other) {
+            return !pod.equals(other.pod)
+                    && !(origin.equals(other.origin)
+                            && (summary.membership().sharesInstantWith(other.summary.membership())
+                                    || Stream.of(summary, other.summary)
+                                            .allMatch(each -> each.consistency() == Consistency.UNCHANGED)));
+        }
+
+        boolean isOlderThan(Part other) {
+            return !summary.membership()
+                    .instant()
+                    .orElse(summary.finished())
+                    .isAfter(other.summary.membership().instant().orElse(other.summary.started()));
+        }
+
+        /** SQLite has no clients in other Pods, and no replicas. */
+        Optional<String> server() {
+            return summary.database().filter(product -> !product.equals(DatabaseKind.SQLITE.title()));
+        }
+
+        /** The same for the PVCs of one claim template of a StatefulSet. */
+        String template() {
+            return name().replaceFirst("-\\d+$", "-");
+        }
+    }
+
+    private UnfitCopies() {}
+
+    /** The warnings for volumes that are restored at once. */
+    public static List<LocalizedMessage> warnings(VolumeStore store, List<VolumeBackup> backups) {
+        var warnings = new ArrayList<LocalizedMessage>();
+        for (List<VolumeBackup> application : backups.stream()
+                .collect(Collectors.groupingBy(
+                        backup -> backup.name().namespace() + " "
+                                + backup.summary().membership().group(),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .values()) {
+            if (application.size() > 1
+                    && application.stream()
+                            .anyMatch(backup -> backup.summary().database().isPresent())) {
+                List<String> galera = application.stream()
+                        .filter(backup -> has(store, backup, DatabaseKind.MYSQL, GALERA_FILE))
+                        .map(backup -> backup.name().toString())
+                        .toList();
+                if (!galera.isEmpty()) {
+                    warnings.add(LocalizedMessage.of(
+                            VolumeRestoreMessage.GALERA_NEEDS_BOOTSTRAP, String.join(", ", galera)));
+                }
+                warnings.addAll(of(application.stream()
+                        .flatMap(backup -> part(store, backup).stream())
+                        .toList()));
+            }
+        }
+        return warnings;
+    }
+
+    /** Empty if no Pod used it. */
+    private static Optional<Part> part(VolumeStore store, VolumeBackup backup) {
+        try {
+            return store.record(backup)
+                    .pod()
+                    .map(pod -> new Part(
+                            backup.summary(),
+                            backup.origin(),
+                            pod.pod(),
+                            backup.summary().membership().isStandby()
+                                    || has(store, backup, DatabaseKind.POSTGRESQL, Postgresql.STANDBY_FILES)));
+        } catch (Problem reportedByTheRestore) {
+            return Optional.empty();
+        }
+    }
+
+    /** The warnings for the volumes of one application. */
+    static List<LocalizedMessage> of(List<Part> parts) {
+        Set<String> standbys =
+                parts.stream().filter(Part::isStandby).map(Part::pod).collect(Collectors.toSet());
+        List<Part> servers =
+                parts.stream().filter(part -> part.server().isPresent()).toList();
+        List<Part> primaries =
+                servers.stream().filter(part -> !standbys.contains(part.pod())).toList();
+        Set<String> withRows = DatabaseServer.all().map(DatabaseServer::product).collect(Collectors.toSet());
+        var found = new EnumMap<VolumeRestoreMessage, SortedSet<String>>(VolumeRestoreMessage.class);
+        for (Part part : parts) {
+            List<Part> apart = primaries.stream().filter(part::isApartFrom).toList();
+            List<Part> peers = apart.stream()
+                    .filter(other -> other.server().equals(part.server()))
+                    .toList();
+            Consumer<VolumeRestoreMessage> note = message ->
+                    found.computeIfAbsent(message, _ -> new TreeSet<>()).add(part.name());
+            if (standbys.contains(part.pod())) {
+                if (!peers.isEmpty()) {
+                    note.accept(
+                            peers.stream().allMatch(part::isOlderThan)
+                                    ? VolumeRestoreMessage.STANDBY_BEHIND
+                                    : VolumeRestoreMessage.STANDBY_AHEAD);
+                }
+            } else if (peers.stream().anyMatch(other -> other.template().equals(part.template()))) {
+                note.accept(VolumeRestoreMessage.MEMBERS_APART);
+            } else if (servers.stream().noneMatch(server -> server.pod().equals(part.pod()))
+                    && apart.stream()
+                            .anyMatch(other ->
+                                    withRows.contains(other.server().orElseThrow()) && !other.isOlderThan(part))) {
+                note.accept(VolumeRestoreMessage.FILES_BEHIND);
+            }
+        }
+        return found.entrySet().stream()
+                .map(each -> LocalizedMessage.of(each.getKey(), String.join(", ", each.getValue())))
+                .toList();
+    }
+
+    /** Whether a backup of a kind of database has a file whose name matches. */
+    private static boolean has(VolumeStore store, VolumeBackup backup, DatabaseKind kind, String names) {
+        if (!backup.summary().database().equals(Optional.of(kind.title()))) {
+            return false;
+        }
+        try {
+            StoredTree files = store.content(backup).files();
+            Pattern wanted = Pattern.compile(names);
+            var directories = new ArrayList<>(List.of(""));
+            var found = new ArrayList<String>();
+            for (int i = 0; i < directories.size() && found.isEmpty(); i++) {
+                String directory = directories.get(i);
+                files.list(directory, node -> {
+                    if (wanted.matcher(node.name()).matches()) {
+                        found.add(node.name());
+                    } else if (node.type() == NodeType.DIRECTORY && directories.size() < MAX_DIRECTORIES) {
+                        directories.add(directory + "/" + node.name());
+                    }
+                });
+            }
+            return !found.isEmpty();
+        } catch (Problem reportedByTheRestore) {
+            return false;
+        }
+    }
+}

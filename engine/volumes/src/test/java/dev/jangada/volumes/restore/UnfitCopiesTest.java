@@ -1,0 +1,82 @@
+package dev.jangada.volumes.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
+import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeMethod;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeSummary;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class UnfitCopiesTest {
+
+    /** Reads {@code POD:PRODUCT:MINUTE:FLAGS}. */
+    private static UnfitCopies.Part part(String text) {
+        String[] fields = (text + ":").split(":", -1);
+        String flags = fields[3];
+        Instant started = Instant.ofEpochSecond(60 * Long.parseLong(fields[2]));
+        var membership = new Membership(
+                "",
+                false,
+                flags.contains("idle"),
+                Optional.of(Instant.ofEpochSecond(600)).filter(_ -> flags.contains("together")));
+        return new UnfitCopies.Part(
+                new VolumeSummary(
+                        new VolumeName("shop", fields[0]),
+                        VolumeMethod.FILES,
+                        flags.contains("unchanged") ? Consistency.UNCHANGED : Consistency.PAUSED,
+                        false,
+                        started,
+                        started.plusSeconds(30),
+                        1,
+                        1,
+                        Duration.ZERO,
+                        Optional.of(fields[1]).filter(product -> !product.isEmpty()),
+                        false,
+                        membership),
+                new Origin(
+                        "cais",
+                        Optional.empty(),
+                        Optional.of(Instant.EPOCH).filter(_ -> flags.contains("other-run")),
+                        Optional.empty(),
+                        "test"),
+                fields[0],
+                fields[0].equals("standby"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            db:PostgreSQL:1 standby:PostgreSQL:2,                                     STANDBY_AHEAD
+            db:PostgreSQL:1 standby:PostgreSQL:1,                                     STANDBY_AHEAD
+            db:PostgreSQL:2 standby:PostgreSQL:1,                                     STANDBY_BEHIND
+            db:PostgreSQL:1:together standby:PostgreSQL:2:together web::0:together,
+            db:PostgreSQL:1:unchanged standby:PostgreSQL:2:unchanged,
+            db:PostgreSQL:1:unchanged standby:PostgreSQL:2:unchanged+other-run,       STANDBY_AHEAD
+            db:MongoDB:1 standby:PostgreSQL:2,
+            db:PostgreSQL:2 web::1,                                                   FILES_BEHIND
+            db:PostgreSQL:2 web:SQLite:1:unchanged,                                   FILES_BEHIND
+            db:PostgreSQL:1 web::2,
+            db:PostgreSQL:1:together web::2,                                          FILES_BEHIND
+            db:PostgreSQL:2 web::1:idle,
+            db:PostgreSQL:2 web::1:idle+other-run,                                    FILES_BEHIND
+            db:PostgreSQL:2 db::1,
+            db:Prometheus:2 web::1,
+            db-0:etcd:1 db-1:etcd:2,                                                  MEMBERS_APART
+            one-0:etcd:1 two-0:etcd:2,
+            """)
+    void warnings(String volumes, @Nullable VolumeRestoreMessage expected) {
+        assertThat(UnfitCopies.of(
+                        Stream.of(volumes.split(" ")).map(UnfitCopiesTest::part).toList()))
+                .map(LocalizedMessage::message)
+                .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+    }
+}
