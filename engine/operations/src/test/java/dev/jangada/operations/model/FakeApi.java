@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Answers discovery, lists and gets for the objects of a {@link FakeCluster}. Selectors and pages are ignored, and other API groups have no objects. */
+/** Answers discovery, lists and gets for the objects of a {@link FakeCluster}. Selectors and pages are ignored, and other API groups have no objects. A dump is the text of the last data volume. */
 record FakeApi(FakeCluster cluster) {
     private static final Map<String, String> KINDS = new TreeMap<>(Map.of(
             "namespaces",
@@ -30,11 +30,22 @@ record FakeApi(FakeCluster cluster) {
             "pods",
             "Pod"));
     private static final Set<String> CLUSTER_SCOPED = Set.of("namespaces", "nodes", "persistentvolumes");
+    private static final Pattern DUMP_TOKEN = Pattern.compile("(?<=command=)[-0-9a-f]{36}");
     private static final Pattern RESOURCE =
             Pattern.compile("/api/v1(?:/namespaces/([^/]+)(?=/))?/([a-z]+)(?:/([^/]+))?");
 
     FakeServer.Response answer(FakeServer.Request request) {
         String path = URI.create(request.target()).getPath();
+        if (path.endsWith("/exec")) {
+            Matcher token = DUMP_TOKEN.matcher(request.target());
+            return new FakeServer.Response(
+                    101,
+                    token.find()
+                            ? cluster.volume(FakeCluster.DATA_VOLUMES.getLast())
+                                            .disk
+                                            .content() + "end-" + token.group() + "-000"
+                            : "");
+        }
         Optional<String> body = switch (path) {
             case "/version" -> Optional.of("{\"gitVersion\":\"v1.33.0\"}");
             case "/readyz", "/livez" -> Optional.of("ok");

@@ -125,6 +125,18 @@ final class FakeCluster {
         return volume;
     }
 
+    /** Adds a Pod that mounts a volume of the shop. */
+    void startMysql(FakeVolume volume) {
+        put(
+                "pods",
+                "Pod",
+                "shop",
+                "mysql",
+                (",'spec':{'nodeName':'%s','volumes':[{'name':'data','persistentVolumeClaim':{'claimName':'%s'}}],"
+                                + "'containers':[{'name':'db','image':'mysql','volumeMounts':[{'name':'data','mountPath':'/data'}]}]},'status':{'phase':'Running'}")
+                        .formatted(volume.node, volume.name.substring("shop/".length())));
+    }
+
     void fill(FakeVolume volume, String prefix) {
         for (int i = 0; i < FILES; i++) {
             volume.disk.write(prefix + i, text(random.nextInt(600, 900)), time.now());

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A PVC with its files. */
 final class FakeVolume {
     static final String DATABASE_FILE = "db-wal";
+    static final String MYSQL_FILE = "ibdata1";
 
     /** {@code NAMESPACE/NAME}. */
     final String name;
@@ -17,7 +18,7 @@ final class FakeVolume {
     /** Whether the node shows the empty directory below the mount point. */
     volatile boolean isUnmounted;
 
-    /** Whether {@link #DATABASE_FILE} has another change time in each listing. */
+    /** Whether the file of a database has another change time in each listing. */
     volatile boolean isBusy;
 
     private final AtomicInteger listings = new AtomicInteger();
@@ -38,6 +39,8 @@ final class FakeVolume {
 
     /** The time that a listing shows for a file. */
     Instant listedTime(String file, Instant modified) {
-        return isBusy && file.equals(DATABASE_FILE) ? modified.plusMillis(listings.incrementAndGet()) : modified;
+        return isBusy && (file.equals(DATABASE_FILE) || file.equals(MYSQL_FILE))
+                ? modified.plusMillis(listings.incrementAndGet())
+                : modified;
     }
 }

@@ -40,6 +40,11 @@ class ModelTest extends SimulatedLives {
         liveAll(episodes.size(), number -> live(FIRST_SEED, FIRST_SEED, episodes.get(number)::play));
     }
 
+    @Test
+    void theGuaranteesHoldForADatabaseWithADump() {
+        liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, DumpedDatabase::play));
+    }
+
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {

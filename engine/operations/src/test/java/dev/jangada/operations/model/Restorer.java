@@ -26,6 +26,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
+import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -163,6 +164,14 @@ final class Restorer implements AutoCloseable {
             tree.walk("", (path, _) -> files.put(path, text(tree.read(path))));
             return files;
         });
+    }
+
+    /** The text of a dump. */
+    String dump(VolumeBackup backup) {
+        return text(store.content(backup)
+                .tree()
+                .read(VolumeContent.DUMPS + "/"
+                        + store.record(backup).dumps().getFirst().file()));
     }
 
     private static String text(InputStream content) {

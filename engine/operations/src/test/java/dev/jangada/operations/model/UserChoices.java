@@ -52,15 +52,17 @@ final class UserChoices {
                 retention: {%8$s}
                 hosts:
                 """.formatted(
-                        Machine.NAME,
-                        folder,
-                        hasEtcd ? ", etcd: {endpoints: ['" + etcd + "']}" : "",
-                        repository,
-                        24 * periodDays + 6,
-                        pruneDays,
-                        hasVolumes && hasExclusions ? "{excludePaths: ['*0', '*2', '*4']}" : hasVolumes,
-                        retention(),
-                        copyOnly));
+                Machine.NAME,
+                folder,
+                hasEtcd ? ", etcd: {endpoints: ['" + etcd + "']}" : "",
+                repository,
+                24 * periodDays + 6,
+                pruneDays,
+                hasVolumes
+                        ? "{databaseCommands: true" + (hasExclusions ? ", excludePaths: ['*0', '*2', '*4']}" : "}")
+                        : "false",
+                retention(),
+                copyOnly));
         hosts.forEach(host ->
                 yaml.append("  - {name: %1$s, address: %1$s.invalid, roles: [control-plane]}\n".formatted(host)));
         return yaml.append("copies: [").append(copies.get()).append("]\n").toString();
