@@ -4,24 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.dist.ReplicatedStores.Store;
+import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Ticks;
+import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("root")
 @Tag("full")
 @Timeout(3600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CommonInstantTest {
 
@@ -45,11 +53,25 @@ final class CommonInstantTest {
     void install() throws IOException {
         lab.installDatabases();
         lab.importImage(PackageHost.find(".oci.tar"));
+        for (String name : List.of("idle", "woken")) {
+            new ReplicatedStores(lab, "quiet")
+                    .createPod(
+                            name,
+                            "",
+                            "node1",
+                            "local-path",
+                            ReplicatedStores.shell(VolumeLab.SHELL_IMAGE, "date >/data/file; exec sleep 1d"));
+        }
     }
 
     @AfterEach
     void freeThePorts() {
-        lab.kubectl("delete", "statefulsets", "--all", "--all-namespaces");
+        lab.kubectl(
+                "delete",
+                "statefulsets",
+                "--field-selector=metadata.namespace!=quiet",
+                "--all-namespaces",
+                "--cascade=foreground");
     }
 
     @AfterAll
@@ -81,7 +103,8 @@ final class CommonInstantTest {
 
         loseAndRestore(stores, List.of(Store.SHOP), user, 1);
 
-        assertThat(user.succeeds("backup", "show", "latest")).containsPattern("data-shop0-0 +snapshot");
+        assertThat(user.succeeds("volumes", "list", "--output=json"))
+                .containsIgnoringWhitespaces("\"method\": \"snapshot\"");
     }
 
     private void loseAndRestore(ReplicatedStores stores, List<Store> some, JobsWorkstation user, int rounds)
@@ -153,9 +176,12 @@ final class CommonInstantTest {
                 .containsIgnoringWhitespaces(
                         "newer than its primary in this backup: apart/data-shop1-0.", "Files may be older");
         lab.awaitReady("apart", "web-0");
-        assertThat(stores.rows(0))
-                .hasSizeLessThan(stores.rows(1).size())
-                .hasSizeGreaterThan(stores.files().size());
+        Wait.until(
+                Duration.ofMinutes(2),
+                () -> stores.rows(1).size() > stores.rows(0).size(),
+                () -> new LabException("the standby is not ahead"));
+        assertThat(stores.rows(0)).hasSizeGreaterThan(stores.files().size());
+
         lab.kubectl("delete", "pvc/data-shop1-0", "pod/shop1-0", "-n", "apart");
         assertThat(stores.awaitAgreement(Store.SHOP)).isPositive();
     }
@@ -169,17 +195,15 @@ final class CommonInstantTest {
         user.use("ssh", TOGETHER.replace("15s", "9s"));
         SystemdHost first = lab.cluster().host("node1");
         SystemdHost second = lab.cluster().host("node2");
-        second.write(
-                "/usr/local/bin/setsid",
-                "#!/bin/sh\nwhile [ \"$4\" = guard ] && [ -e $0 ]; do sleep 0.1; done; exec /usr/bin/setsid \"$@\"\n");
-        var _ = second.shell("chmod +x /usr/local/bin/setsid");
+        wrap(second, "setsid", "while [ \"$4\" = guard ] && [ -e $0 ]; do sleep 0.1; done");
 
         Process backup = user.start("backup", "create", "--output=json");
         try {
             awaitFrozen(first, true);
             if (harm.equals("killed")) {
                 backup.destroyForcibly().waitFor();
-                var _ = second.shell("rm /usr/local/bin/setsid");
+                var _ = second.shell(
+                        "rm /usr/local/bin/setsid; timeout 60 sh -c 'while pgrep -f \"[ ]guard [0-9]\"; do sleep 0.3; done'");
             } else {
                 var _ = second.shell("pkill -STOP -f '[s]shd.*notty'; rm /usr/local/bin/setsid");
                 awaitFrozen(second, true);
@@ -225,6 +249,55 @@ final class CommonInstantTest {
         user.use("ssh", TOGETHER);
         assertThat(user.storedVolumes().findValuesAsText("consistency")).containsExactly("paused");
         lab.kubectl("delete", "pod", "second", "-n", "shared");
+    }
+
+    /** Last, because files settle after ten minutes. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void idlePodsAreNotPausedAndOthersDoNotShareARefusal(@TempDir Path folder) throws IOException {
+        Wait.until(
+                Duration.ofMinutes(12),
+                () -> lab.cluster()
+                        .host("node1")
+                        .shell("find " + VolumeLab.LOCAL_PATH + "/*_quiet_* -cmin -10.1")
+                        .isBlank(),
+                () -> new LabException("the files do not settle"));
+        new ReplicatedStores(lab, "quiet")
+                .createPod(
+                        "other",
+                        "",
+                        "node1",
+                        "local-path",
+                        ReplicatedStores.shell(VolumeLab.SHELL_IMAGE, Ticks.loop("/data/ticks")));
+        JobsWorkstation user = startTicking("quiet", folder, "node1", "node2");
+        lab.awaitReady("quiet", "other-0");
+        user.use("ssh", TOGETHER);
+        wrap(
+                lab.cluster().host("node1"),
+                "setsid",
+                "[ \"$4\" != guard ] || rm -f " + VolumeLab.LOCAL_PATH + "/*woken*/file");
+        wrap(lab.cluster().host("node2"), "flock", "[ \"$2\" != 7 ] || exit 1");
+
+        JsonNode stored = user.storedVolumes();
+
+        assertThat(stored)
+                .map(volume -> Stream.of("name", "consistency", "files")
+                                .map(field -> volume.path(field).asText())
+                                .collect(Collectors.joining(" "))
+                        + (volume.has("instant") ? " together" : ""))
+                .containsExactly(
+                        "data-idle-0 unchanged 1",
+                        "data-node1-0 paused 1 together",
+                        "data-node2-0 live 1",
+                        "data-other-0 paused 1 together",
+                        "data-woken-0 unchanged 0");
+        assertThat(stored.toString()).contains("PVC data-node2-0 was copied separately");
+    }
+
+    /** Runs a script before each start of a program. */
+    private static void wrap(SystemdHost node, String program, String script) {
+        node.write("/usr/local/bin/" + program, "#!/bin/sh\n%s\nexec /usr/bin/%s \"$@\"\n".formatted(script, program));
+        var _ = node.shell("chmod +x /usr/local/bin/" + program);
     }
 
     private JobsWorkstation startTicking(String namespace, Path folder, String... nodes) throws IOException {

@@ -74,7 +74,7 @@ record ReplicatedStores(VolumeLab lab, String namespace) {
             case SHOP ->
                 shell(
                         Postgres.IMAGE,
-                        "export PGDATA=/data/pg; until [ -e $PGDATA/PG_VERSION ]; do %s || sleep 2; done; chmod 700 $PGDATA; exec postgres -h '*' -p %d -c wal_keep_size=16MB -c jit=off"
+                        "export PGDATA=/data/pg; until [ -e $PGDATA/PG_VERSION ]; do %s || sleep 2; done; chmod 700 $PGDATA; exec postgres -k /tmp -h '*' -p %d -c wal_keep_size=16MB -c jit=off"
                                 .formatted(
                                         member == 0
                                                 ? "initdb --no-sync --no-locale --wal-segsize=1 && printf 'host %s all all trust\\\\n' all replication >>$PGDATA/pg_hba.conf"
@@ -204,7 +204,7 @@ record ReplicatedStores(VolumeLab lab, String namespace) {
     void startWrites(Store store) {
         var _ = inClient(
                         store,
-                        "set +e; { %s & echo $! >/tmp/%s.pid; } </dev/null >/tmp/%2$s.log 2>&1"
+                        "exec </dev/null >/tmp/%2$s.log 2>&1; %1$s & echo $! >/tmp/%2$s.pid"
                                 .formatted(script(store, "write"), store))
                 .orFail();
     }

@@ -43,6 +43,11 @@ public enum DatabaseKind {
         return title;
     }
 
+    /** Whether a product is a library, which has no clients in other Pods. Many applications keep a cache in one, beside their uploads. */
+    public static boolean isEmbedded(String title) {
+        return Stream.of(SQLITE, ROCKSDB, LMDB).anyMatch(kind -> kind.title.equals(title));
+    }
+
     /** The kind that has a file or directory of this name. */
     public static Optional<DatabaseKind> ofName(String name, boolean isDirectory) {
         return ANY_NAME.matcher(name).matches()

@@ -114,7 +114,7 @@ public final class Pause implements AutoCloseable {
      * @throws Problem if the work would not fit, or was not done while the processes were frozen
      */
     public List<Staged> run(List<Directory> directories, Optional<Runnable> meanwhile, Duration expected) {
-        rehearse(directories, meanwhile.map(_ -> expected));
+        rehearse(directories, 1, meanwhile.map(_ -> expected));
         return freeze(meanwhile.orElse(() -> {}));
     }
 
@@ -130,10 +130,11 @@ public final class Pause implements AutoCloseable {
     /**
      * The first half of {@link #run}, which freezes nothing.
      *
+     * @param pauses how many share the free space of the host
      * @param otherWork how long further work takes; if it is empty, the host thaws as soon as it has staged
      * @throws Problem if the work would not fit
      */
-    public void rehearse(List<Directory> directories, Optional<Duration> otherWork) {
+    public void rehearse(List<Directory> directories, int pauses, Optional<Duration> otherWork) {
         this.directories = directories;
         Duration rehearsalLimit = workLimit();
         Duration expected = otherWork.orElse(Duration.ZERO);
@@ -153,6 +154,7 @@ public final class Pause implements AutoCloseable {
                 seconds(budget),
                 seconds(rehearsalLimit),
                 otherWork.map(Pause::seconds).orElse("none"),
+                Integer.toString(pauses),
                 groups.parent(),
                 String.join(" ", groups.members()),
                 RemoteScript.SCRIPT_TEXT));

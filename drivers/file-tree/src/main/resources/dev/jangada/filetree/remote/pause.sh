@@ -1,11 +1,11 @@
 # shellcheck shell=sh disable=SC2016 # Quoted programs are expanded by the shell that runs them.
 # Freezes control groups, stages what has changed in some directories, and thaws. See docs/design/pause.md.
-# Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
-# OTHER_WORK is how long Jangada works during the pause, or "none".
+# Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PAUSES PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
+# OTHER_WORK is how long Jangada works during the pause, or "none". PAUSES is how many of these scripts share the free space.
 # Each line of the output is an event for Pause.java. It answers "ready" with "go", and ends its own work with "continue".
 set -u
-budget=$1 rehearsal_limit=$2 other_work=$3 parent=$4 members=$5 tree=$6
-shift 6
+budget=$1 rehearsal_limit=$2 other_work=$3 pauses=$4 parent=$5 members=$6 tree=$7
+shift 7
 PATH=$PATH:/usr/sbin:/sbin
 exec 3>&1
 
@@ -109,7 +109,7 @@ for group in $groups; do [ "$(cat "$group/$switch")" = $off ] || refuse busy; do
 took=0
 if [ $# -gt 0 ]; then
   # By default, the kubelet evicts Pods when less than 15 % is free. Half of the space above that is used, in blocks of 512 bytes.
-  blocks=$(stat -f -c '%a %b %S' /var/lib | awk '{ printf "%.0f", ($1 - 0.15 * $2) * $3 / 1024 }')
+  blocks=$(stat -f -c '%a %b %S' /var/lib | awk -v pauses="$pauses" '{ printf "%.0f", ($1 - 0.15 * $2) * $3 / 1024 / pauses }')
   { [ "$blocks" -gt 0 ] && open_files; } || refuse space
   # The same work without a pause shows how long it takes.
   start=$(date +%s%3N)

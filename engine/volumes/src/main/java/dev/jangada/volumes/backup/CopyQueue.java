@@ -40,6 +40,10 @@ final class CopyQueue {
             return members.getFirst().name();
         }
 
+        int width() {
+            return Math.max(1, nodes.size());
+        }
+
         boolean waitsFor(Member.Role role) {
             return role.compareTo(members.getLast().role()) < 0;
         }
@@ -47,16 +51,19 @@ final class CopyQueue {
 
     private final Map<VolumeName, Step> unfinished = new LinkedHashMap<>();
     private final Set<VolumeName> begun = new HashSet<>();
+    private int usedNodes;
 
     /**
      * Orders the steps.
      *
      * @param together whether members may be paused together
-     * @param isDetached whether a member neither waits for others, nor they for it
+     * @param isDetached whether a member neither waits for others, nor they for it. These come last, the smallest first
      */
     CopyQueue(List<Member> members, boolean together, Predicate<Member> isDetached) {
         var positions = new HashMap<VolumeName, Integer>();
-        members.forEach(member -> positions.put(member.name(), positions.size()));
+        members.stream()
+                .sorted(Comparator.comparingLong(member -> isDetached.test(member) ? member.capacity() : -1))
+                .forEachOrdered(member -> positions.put(member.name(), positions.size()));
         var steps = new ArrayList<Step>();
         members.stream()
                 .collect(Collectors.groupingBy(
@@ -97,14 +104,15 @@ final class CopyQueue {
     /**
      * Copies all steps. After an exception, no further one begins.
      *
+     * @param maxNodes a step waits for others if they would use more nodes together
      * @param release is told of each node that has no steps left
      */
-    void run(int parallel, Consumer<List<Member>> copy, Consumer<String> release) {
+    void run(int parallel, int maxNodes, Consumer<List<Member>> copy, Consumer<String> release) {
         Workers.forEach(IntStream.range(0, parallel).boxed().toList(), parallel, _ -> {
             try {
-                for (Optional<Step> step = take(Set.of());
+                for (Optional<Step> step = take(Set.of(), maxNodes);
                         step.isPresent();
-                        step = take(step.get().nodes())) {
+                        step = take(step.get().nodes(), maxNodes)) {
                     copy.accept(step.get().members());
                     finish(step.get()).forEach(release);
                 }
@@ -115,11 +123,13 @@ final class CopyQueue {
     }
 
     /** @param preferred nodes whose Jobs are running already */
-    private synchronized Optional<Step> take(Set<String> preferred) {
+    private synchronized Optional<Step> take(Set<String> preferred, int maxNodes) {
         while (!begun.containsAll(unfinished.keySet())) {
             Optional<Step> next =
                     ready().stream().min(Comparator.comparing(step -> Collections.disjoint(step.nodes(), preferred)));
-            if (next.isPresent()) {
+            if (next.isPresent() && (usedNodes == 0 || usedNodes + next.get().width() <= maxNodes)) {
+                usedNodes += next.get().width();
+                notifyAll();
                 begun.add(next.get().name());
                 return next;
             }
@@ -154,6 +164,7 @@ final class CopyQueue {
     /** Returns the nodes that are done. */
     private synchronized List<String> finish(Step step) {
         unfinished.remove(step.name());
+        usedNodes -= step.width();
         notifyAll();
         return step.nodes().stream()
                 .filter(node -> unfinished.values().stream()

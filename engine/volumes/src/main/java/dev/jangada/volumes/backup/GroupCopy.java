@@ -8,6 +8,7 @@ import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.store.VolumeName;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +48,7 @@ final class GroupCopy implements AutoCloseable {
         Instant began = run.clock().instant();
         onNodes(members, member -> {
             copy(member).begin();
-            copy(member).flush();
+            copy(member).rest();
         });
         List<Member> busy = writtenSince(members, began);
         if (busy.size() == 1) {
@@ -55,11 +56,19 @@ final class GroupCopy implements AutoCloseable {
         } else {
             finishInOrder(busy, Set.of());
         }
-        List<Member> quiet = without(members, busy);
+        finishQuiet(without(members, busy), began);
+    }
+
+    /** A member is idle only if it is still unchanged when all others are stored. */
+    private void finishQuiet(List<Member> quiet, Instant began) {
         List<Member> woken = writtenSince(quiet, began);
-        onNodes(without(quiet, woken), member -> copy(member).finish(Optional.empty(), true));
-        woken.forEach(member -> separate.leftOut(member, LocalizedMessage.of(PauseMessage.GROUP_WAS_IDLE)));
-        finishInOrder(woken, Set.of());
+        if (woken.isEmpty()) {
+            onNodes(quiet, member -> copy(member).finish(Optional.empty(), true));
+        } else {
+            separate.leftOut(woken.getFirst(), LocalizedMessage.of(PauseMessage.GROUP_WAS_IDLE));
+            finishInOrder(woken, Set.of());
+            finishQuiet(without(quiet, woken), began);
+        }
     }
 
     private List<Member> writtenSince(List<Member> some, Instant time) {
@@ -121,7 +130,12 @@ final class GroupCopy implements AutoCloseable {
         Optional<Instant> instant =
                 frozen.filter(pause -> pause.result().hasOverlapped()).map(Frozen::time);
         onNodes(paused, member -> copy(member).finish(instant, false));
-        finishInOrder(without(step, paused), failed);
+        // Newer data would put these ahead of a member that is stored.
+        List<Member> overtaken = without(step, paused).stream()
+                .filter(member -> paused.stream().anyMatch(member::precedes))
+                .toList();
+        overtaken.forEach(member -> copy(member).finish(Optional.empty(), false));
+        finishInOrder(without(without(step, paused), overtaken), failed);
     }
 
     private record Frozen(GroupPause.Result result, Instant time) {}
@@ -129,27 +143,26 @@ final class GroupCopy implements AutoCloseable {
     /** Empty if a rehearsal has failed. Nothing is frozen then, so that the safe order is still possible. */
     private Optional<Frozen> freeze(
             List<Member> step, Map<VolumeName, PauseAttempt> attempts, BiConsumer<Member, LocalizedMessage> fail) {
-        try (var _ = run.turns().toPauseGroup()) {
-            // At the same time, because Pods on one node will also share its disk during the pause.
-            Workers.forEach(step, step.size(), member -> {
-                try {
-                    attempts.put(member.name(), copy(member).rehearse());
-                } catch (Problem problem) {
-                    fail.accept(member, PodCopy.unlessInterrupted(problem).localized());
-                }
-            });
-            if (attempts.size() < step.size()) {
-                return Optional.empty();
+        List<String> nodes = step.stream().map(Member::nodeOfPods).toList();
+        // At the same time, because Pods on one node will also share its disk during the pause.
+        Workers.forEach(step, step.size(), member -> {
+            try {
+                attempts.put(member.name(), copy(member).rehearse(Collections.frequency(nodes, member.nodeOfPods())));
+            } catch (Problem problem) {
+                fail.accept(member, PodCopy.unlessInterrupted(problem).localized());
             }
-            try (var _ = run.turns().toPause(step.getFirst().name().namespace())) {
-                Instant time = run.clock().instant();
-                return Optional.of(new Frozen(
-                        GroupPause.run(step.stream()
-                                .map(member -> Objects.requireNonNull(attempts.get(member.name()))
-                                        .part())
-                                .toList()),
-                        time));
-            }
+        });
+        if (attempts.size() < step.size()) {
+            return Optional.empty();
+        }
+        try (var _ = run.turns().toPause(step.getFirst().name().namespace())) {
+            Instant time = run.clock().instant();
+            return Optional.of(new Frozen(
+                    GroupPause.run(step.stream()
+                            .map(member -> Objects.requireNonNull(attempts.get(member.name()))
+                                    .part())
+                            .toList()),
+                    time));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.files.UserText;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
@@ -139,6 +140,17 @@ record Member(
     /** Where it is paused, if it has no obstacle. */
     String nodeOfPods() {
         return writers.values().iterator().next();
+    }
+
+    long capacity() {
+        return copies.stream()
+                .mapToLong(copy -> VolumeSource.capacity(copy.volume().tree()))
+                .sum();
+    }
+
+    /** Whether the safe order puts it before another. */
+    boolean precedes(Member other) {
+        return role.compareTo(other.role) < 0 && application().equals(other.application());
     }
 
     Member with(Role found) {

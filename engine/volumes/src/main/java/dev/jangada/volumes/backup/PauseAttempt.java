@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,15 +35,16 @@ final class PauseAttempt implements AutoCloseable {
      * Rehearses.
      *
      * @param snapshotTime how long the slowest snapshot took without a pause
-     * @param isInGroup whether it will be a {@link #part} of a larger pause
+     * @param pausesOnNode if it will be a {@link #part} of a larger pause, how many parts its node has
      * @throws Problem if the Pods may not be paused, or the work would not fit
      */
-    PauseAttempt(RunContext run, Member member, List<VolumeCopy> copies, Duration snapshotTime, boolean isInGroup) {
+    PauseAttempt(
+            RunContext run, Member member, List<VolumeCopy> copies, Duration snapshotTime, OptionalInt pausesOnNode) {
+        boolean isInGroup = pausesOnNode.isPresent();
         this.copies = copies;
         this.files = copies.stream().filter(copy -> !copy.hasSnapshot()).toList();
         copies.stream().filter(VolumeCopy::hasSnapshot).forEach(copy -> snapshots.put(copy, copy.newSnapshot()));
-        List<Pause.Directory> directories =
-                files.stream().map(VolumeCopy::forPause).toList();
+
         this.target = target(
                 member.isShared()
                         ? run.options().pause()
@@ -55,7 +57,8 @@ final class PauseAttempt implements AutoCloseable {
         this.pause = new Pause(run.hosts().connect(target.node()).root(), target.groups(), target.budget());
         try {
             pause.rehearse(
-                    directories,
+                    files.stream().map(VolumeCopy::forPause).toList(),
+                    pausesOnNode.orElse(1),
                     snapshots.isEmpty()
                             ? Optional.of(Duration.ZERO).filter(_ -> isInGroup)
                             : Optional.of(snapshotTime));

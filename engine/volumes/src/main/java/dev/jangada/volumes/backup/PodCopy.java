@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ final class PodCopy implements AutoCloseable {
     private final Set<VolumeName> dumped;
     private final Map<VolumeName, Stored> stored;
     private final Map<VolumeName, Missing> gaps;
-    private final PodPause pause;
+    private PodPause pause;
 
     /** The volumes that have not failed. */
     private final List<VolumeCopy> copies;
@@ -102,9 +103,9 @@ final class PodCopy implements AutoCloseable {
         forEach(this::beginVolume);
     }
 
-    /** Frees its buffers, because it has to wait for others. */
-    void flush() {
-        forEach(VolumeCopy::flush);
+    /** Prepares to wait for others. */
+    void rest() {
+        forEach(VolumeCopy::rest);
     }
 
     boolean isWrittenSince(Instant time) {
@@ -123,25 +124,28 @@ final class PodCopy implements AutoCloseable {
 
     /** A volume for which this fails keeps the data that it has. */
     private void refresh(Consumer<VolumeCopy> step) {
-        for (VolumeCopy copy : copies) {
+        forEach(copy -> {
             try {
                 step.accept(copy);
             } catch (Problem problem) {
+                if (VolumeCopy.isLost(problem)) {
+                    throw problem;
+                }
                 copy.warn(unlessInterrupted(problem).localized());
             }
-        }
-        flush();
+        });
+        rest();
     }
 
     /** Prepares its part in the pause of a group, or throws a {@link Problem}. */
-    PauseAttempt rehearse() {
-        return new PauseAttempt(run, member, pausable(), snapshotTime, true);
+    PauseAttempt rehearse(int pausesOnNode) {
+        return new PauseAttempt(run, member, pausable(), snapshotTime, OptionalInt.of(pausesOnNode));
     }
 
     /** Takes the result of that pause, and returns why it has failed. */
     Optional<LocalizedMessage> paused(PauseAttempt attempt, GroupPause.Outcome outcome, Instant time) {
         protect(() -> pause.finish(attempt, outcome, time));
-        flush();
+        rest();
         return pauseObstacle;
     }
 
@@ -152,16 +156,23 @@ final class PodCopy implements AutoCloseable {
      * @param isIdle whether nothing wrote to it while its group was copied
      */
     void finish(Optional<Instant> instant, boolean isIdle) {
+        boolean hasGroupPause = !protectedBy.isEmpty();
         if (copies.size() > 1) {
             copies.stream().filter(VolumeCopy::isChanging).forEach(changing::add);
         }
         pauseIfNeeded();
         forEach(this::readSnapshot);
-        // A snapshot that could not be mounted has left a live copy.
+        // A snapshot that could not be mounted has left a live copy. If it was paused only for its group, it gets the
+        // pause that it would have alone.
+        boolean startsOver = copies.size() == 1 && hasGroupPause && protectedBy.isEmpty();
+        if (startsOver) {
+            pause = new PodPause(run, member);
+        }
         pauseIfNeeded();
         useOwnMethods();
         Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::verdict));
-        forEach(copy -> store(copy, Objects.requireNonNull(verdicts.get(copy)), instant, isIdle));
+        forEach(copy ->
+                store(copy, Objects.requireNonNull(verdicts.get(copy)), instant.filter(_ -> !startsOver), isIdle));
         close();
     }
 

@@ -7,6 +7,7 @@ import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Brings the volumes of one {@link Member} to one instant, with further attempts as long as nothing was frozen. */
 final class PodPause {
@@ -88,7 +89,7 @@ final class PodPause {
     }
 
     private List<VolumeCopy> attempt(List<VolumeCopy> copies, Duration snapshotTime) {
-        try (var attempt = new PauseAttempt(run, member, copies, snapshotTime, false)) {
+        try (var attempt = new PauseAttempt(run, member, copies, snapshotTime, OptionalInt.empty())) {
             List<Staged> staged;
             Instant time;
             try (var _ = run.turns().toPause(member.name().namespace())) {

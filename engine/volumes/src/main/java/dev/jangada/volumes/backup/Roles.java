@@ -105,7 +105,7 @@ final class Roles {
     }
 
     /**
-     * The role of a Pod. SQLite does not count, because many applications keep a cache in it beside their uploads.
+     * The role of a Pod.
      *
      * @param names what was found in its volumes
      * @param known the products that its images and its earlier backups show
@@ -114,7 +114,7 @@ final class Roles {
         Stream<String> seen = names.stream()
                 .flatMap(name -> DatabaseKind.ofName(name.replace("/", ""), name.endsWith("/")).stream())
                 .map(DatabaseKind::title);
-        if (Stream.concat(seen, known.stream()).allMatch(DatabaseKind.SQLITE.title()::equals)) {
+        if (Stream.concat(seen, known.stream()).allMatch(DatabaseKind::isEmbedded)) {
             return Member.Role.FILES;
         }
         boolean isStandby = names.contains("PG_VERSION")

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains why Pods that could be paused have no common instant. Thread-safe. */
+/** Explains why the Pods of an application have no common instant. Thread-safe. */
 final class SeparateCopies {
 
     private static final LocalizedMessage TOO_LARGE = LocalizedMessage.of(
@@ -51,7 +51,6 @@ final class SeparateCopies {
                 .collect(Collectors.groupingBy(Member::application))
                 .values()) {
             List<Stored> written = application.stream()
-                    .filter(member -> member.obstacle().isEmpty())
                     .flatMap(member -> member.copies().stream()
                             .flatMap(copy -> Stream.ofNullable(stored.get(copy.name())))
                             .filter(volume -> !volume.summary().membership().isIdle())
@@ -65,7 +64,14 @@ final class SeparateCopies {
                 warnings.add(Remark.of(LocalizedMessage.of(
                         PauseMessage.NO_COMMON_INSTANT,
                         name.namespace(),
-                        together ? reason(application) : LocalizedMessage.of(PauseMessage.GROUP_OFF))));
+                        together
+                                        || application.stream()
+                                                        .filter(member -> member.obstacle()
+                                                                .isEmpty())
+                                                        .count()
+                                                < 2
+                                ? reason(application)
+                                : LocalizedMessage.of(PauseMessage.GROUP_OFF))));
                 stored.put(name, first.withWarnings(warnings));
             }
         }
@@ -73,18 +79,13 @@ final class SeparateCopies {
 
     private static boolean areApart(List<VolumeSummary> volumes) {
         return volumes.stream().anyMatch(volume -> volume.consistency() != Consistency.UNCHANGED)
-                && volumes.stream()
-                        .skip(1)
-                        .anyMatch(volume -> !volume.membership()
-                                .sharesInstantWith(volumes.getFirst().membership()));
+                && volumes.stream().skip(1).anyMatch(volume -> !volume.sharesInstantWith(volumes.getFirst()));
     }
 
     private LocalizedMessage reason(List<Member> application) {
         return Optional.ofNullable(reasons.get(application.getFirst().application()))
                 .or(() -> Optional.of(TOO_LARGE).filter(_ -> !CopyQueue.fits(application)))
-                // Only a database can come between others.
                 .or(() -> application.stream()
-                        .filter(member -> member.role() == Member.Role.DATABASE)
                         .flatMap(member -> member.obstacle().map(why -> about(member, why)).stream())
                         .findFirst())
                 .orElseGet(() -> LocalizedMessage.of(PauseMessage.GROUP_NOT_IN_TIME));

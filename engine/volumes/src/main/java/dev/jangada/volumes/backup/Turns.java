@@ -12,7 +12,6 @@ final class Turns {
     private final Map<String, Semaphore> nodes = new ConcurrentHashMap<>();
     private final Map<String, Semaphore> namespaces = new ConcurrentHashMap<>();
 
-    private final Semaphore groups = new Semaphore(1, true);
     private final Semaphore reads;
 
     /** @param reads how many volumes may be read at once, which limits the memory */
@@ -43,15 +42,6 @@ final class Turns {
             node.close();
             throw e;
         }
-    }
-
-    /**
-     * Waits until no other group is being paused. Two could each occupy a part of the Jobs, and wait for the rest.
-     *
-     * @throws CancellationException if the thread is interrupted
-     */
-    Turn toPauseGroup() {
-        return take(groups);
     }
 
     /**

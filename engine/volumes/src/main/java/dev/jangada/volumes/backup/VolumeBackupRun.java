@@ -182,7 +182,7 @@ public final class VolumeBackupRun {
         List<Member> members = Roles.assign(run, Member.of(quickestFirst(plan.copies())));
         boolean hasApplications =
                 members.stream().map(Member::application).distinct().count() < members.size();
-        Set<VolumeName> late = hasApplications ? timedOutLastTime() : Set.of();
+        Set<VolumeName> late = hasApplications ? slowAmong(timedOutLastTime()) : Set.of();
         Predicate<Member> isSlow =
                 member -> member.copies().stream().map(Copy::name).anyMatch(late::contains);
         members.stream()
@@ -194,18 +194,25 @@ public final class VolumeBackupRun {
                 dumped,
                 copy -> run.stalled().has(copy.volume().tree()));
         var _ = copy(new CopyQueue(postponed, together, isSlow), dumped, _ -> false);
-        separate.report(members, together, stored);
+        if (run.options().pause().maxPause().isPresent()) {
+            separate.report(members, together, stored);
+        }
         return true;
     }
 
-    /** Returns the members that it has left out, because all their volumes had to wait. */
+    /** Returns the members that it has left out, because all their volumes had to wait, or a member that precedes them. */
     private List<Member> copy(CopyQueue queue, Set<VolumeName> dumped, Predicate<Copy> mustWait) {
         var postponed = new ConcurrentLinkedQueue<Member>();
         queue.run(
                 run.hosts().parallel(),
+                run.hosts().usesJobs() ? run.hosts().parallel() : Integer.MAX_VALUE,
                 step -> {
                     var now = new ArrayList<Member>();
-                    step.forEach(member -> (member.copies().stream().allMatch(mustWait) ? postponed : now).add(member));
+                    for (Member member : step) {
+                        boolean waits = member.copies().stream().allMatch(mustWait)
+                                || postponed.stream().anyMatch(other -> other.precedes(member));
+                        (waits ? postponed : now).add(member);
+                    }
                     try (var group = new GroupCopy(
                             run, now, member -> new PodCopy(run, member, dumped, stored, gaps), separate)) {
                         group.run();
@@ -230,6 +237,16 @@ public final class VolumeBackupRun {
         } catch (Problem oldDamage) {
             return Set.of();
         }
+    }
+
+    /** If one volume of a namespace is new, the others have probably only waited for it. */
+    private Set<VolumeName> slowAmong(Set<VolumeName> late) {
+        Predicate<VolumeName> isNew = name -> run.catalog().previous(name).isEmpty();
+        Set<String> withNew =
+                late.stream().filter(isNew).map(VolumeName::namespace).collect(Collectors.toSet());
+        return late.stream()
+                .filter(isNew.or(name -> !withNew.contains(name.namespace())))
+                .collect(Collectors.toSet());
     }
 
     /** New volumes come last, so that a large one that hits the time limit does not keep the others from being read. */

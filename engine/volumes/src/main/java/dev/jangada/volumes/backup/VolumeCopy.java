@@ -209,9 +209,15 @@ final class VolumeCopy implements AutoCloseable {
         }
     }
 
-    /** Uploads what it has read so far. */
-    void flush() {
+    /** Frees its buffers and its mount. A helper Pod gives way to the application only during reads, and any other Pod can be replaced. */
+    void rest() {
+        releaseFiles();
         Optional.ofNullable(writer).ifPresent(open -> open.snapshot().flush());
+    }
+
+    /** Whether a failure means that no data of this volume may be stored. */
+    static boolean isLost(Problem problem) {
+        return VOLUME_LOST.contains(problem.message());
     }
 
     private boolean needsSnapshot(List<ObjectNode> users) {
@@ -290,7 +296,7 @@ final class VolumeCopy implements AutoCloseable {
             mount.path().host().mover().prepare();
             if (!mount.path().isBlock() && run.stalled().has(planned.volume().tree())) {
                 mount.check().run();
-                var _ = openFiles(run.transfer().withStallTimeout(StalledStorage.RESPONSE_TIMEOUT));
+                var _ = openFiles();
             }
             // Mounting and waiting for the node can take long.
             List<ObjectNode> users = mounts.users(planned.users());
@@ -338,8 +344,7 @@ final class VolumeCopy implements AutoCloseable {
     /** The files that were read, as a pause stages them. */
     Pause.Directory forPause() {
         CapturedTree tree = reading().tree();
-        return new Pause.Directory(
-                openFiles(run.transfer()), writer().asPrevious(tree).settledBefore(), tree.youngBytes());
+        return new Pause.Directory(openFiles(), writer().asPrevious(tree).settledBefore(), tree.youngBytes());
     }
 
     /** Whether the volume in use has a file that was written lately. If that cannot be seen, it counts as changing. */
@@ -348,29 +353,50 @@ final class VolumeCopy implements AutoCloseable {
             return reading().tree().youngBytes() > 0
                     || !reading().tree().changed().isEmpty();
         }
-        return hasChangedSince(start().time(), false);
+        return canSeeChanges()
+                ? hasChangedSince(start().time(), false)
+                : !start().users().isEmpty();
     }
 
-    /** Whether anything in the volume may have changed since shortly before a time. */
+    /** False only if nothing in the volume has changed since shortly before a time. */
     boolean isWrittenSince(Instant time) {
-        return (!hasSnapshot() && isChanging()) || hasChangedSince(time, true);
+        try {
+            return (!hasSnapshot() && isChanging()) || !canSeeChanges() || hasChangedSince(time, true);
+        } finally {
+            releaseFiles();
+        }
     }
 
-    private boolean hasChangedSince(Instant time, boolean orDirectory) {
+    private boolean canSeeChanges() {
+        return !planned.source().isBlock() && start().users().stream().anyMatch(Pods::isRunning);
+    }
+
+    /** @param isStrict whether deletions count too, and the clock of a storage server is not trusted */
+    private boolean hasChangedSince(Instant time, boolean isStrict) {
+        Instant began = run.clock().instant();
         try {
-            if (planned.source().isBlock() || start().users().stream().noneMatch(Pods::isRunning)) {
-                return !start().users().isEmpty();
-            }
-            RemoteDirectory directory = openFiles(run.transfer());
+            RemoteDirectory directory = openFiles();
             Duration age = Duration.between(time, run.clock().instant());
-            return directory.hasChangedSince(
-                    directory.checkedAt().minus(age).minus(run.transfer().settleTime()), orDirectory);
+            return (isStrict && !directory.isLocal())
+                    || directory.hasChangedSince(
+                            directory
+                                    .checkedAt()
+                                    .minus(age)
+                                    .minus(run.transfer().settleTime()),
+                            isStrict);
         } catch (Problem unknown) {
+            run.stalled()
+                    .failed(
+                            planned.volume().tree(),
+                            Duration.between(began, run.clock().instant()));
             return true;
         }
     }
 
-    private RemoteDirectory openFiles(Transfer transfer) {
+    private RemoteDirectory openFiles() {
+        Transfer transfer = run.stalled().has(planned.volume().tree())
+                ? run.transfer().withStallTimeout(StalledStorage.RESPONSE_TIMEOUT)
+                : run.transfer();
         VolumePath path = files().path();
         return RemoteDirectory.open(
                 path.location(planned.source(), excluded).directory(path.host().root()), transfer);

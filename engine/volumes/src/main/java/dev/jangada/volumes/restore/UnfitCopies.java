@@ -48,7 +48,7 @@ public final class UnfitCopies {
         boolean isApartFrom(Part other) {
             return !pod.equals(other.pod)
                     && !(origin.equals(other.origin)
-                            && (summary.membership().sharesInstantWith(other.summary.membership())
+                            && (summary.sharesInstantWith(other.summary)
                                     || Stream.of(summary, other.summary)
                                             .allMatch(each -> each.consistency() == Consistency.UNCHANGED)));
         }
@@ -60,9 +60,8 @@ public final class UnfitCopies {
                     .isAfter(other.summary.membership().instant().orElse(other.summary.started()));
         }
 
-        /** SQLite has no clients in other Pods, and no replicas. */
         Optional<String> server() {
-            return summary.database().filter(product -> !product.equals(DatabaseKind.SQLITE.title()));
+            return summary.database().filter(product -> !DatabaseKind.isEmbedded(product));
         }
 
         /** The same for the PVCs of one claim template of a StatefulSet. */
@@ -136,7 +135,8 @@ public final class UnfitCopies {
             Consumer<VolumeRestoreMessage> note = message ->
                     found.computeIfAbsent(message, _ -> new TreeSet<>()).add(part.name());
             if (standbys.contains(part.pod())) {
-                if (!peers.isEmpty()) {
+                // Others, such as Redis, copy all data again by themselves.
+                if (!peers.isEmpty() && withRows.contains(part.server().orElseThrow())) {
                     note.accept(
                             peers.stream().allMatch(part::isOlderThan)
                                     ? VolumeRestoreMessage.STANDBY_BEHIND

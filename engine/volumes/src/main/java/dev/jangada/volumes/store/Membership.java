@@ -12,18 +12,13 @@ import java.util.function.Function;
  *
  * @param group the part of the namespace that an annotation names; empty for the rest
  * @param isStandby whether its Pod followed the database of another
- * @param isIdle whether nothing wrote to it while its group was copied, so that it fits to all those copies
+ * @param isIdle whether nothing wrote to it while its group was copied, so that it fits to the copies that were stored before it
  * @param instant the same for all volumes whose Pods were frozen at once. It is when that pause was requested
  */
 public record Membership(String group, boolean isStandby, boolean isIdle, Optional<Instant> instant) {
 
     /** What is known of dumps, and of the backups of earlier releases. */
     public static final Membership NONE = new Membership("", false, false, Optional.empty());
-
-    /** Whether two copies of one run and group show the same instant. */
-    public boolean sharesInstantWith(Membership other) {
-        return isIdle || other.isIdle || (instant.isPresent() && instant.equals(other.instant));
-    }
 
     /** The fields that differ from {@link #NONE}, for tags and JSON. */
     SortedMap<String, String> fields() {

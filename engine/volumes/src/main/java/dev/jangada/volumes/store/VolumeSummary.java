@@ -61,6 +61,12 @@ public record VolumeSummary(
         return method == VolumeMethod.DUMP && database.isPresent();
     }
 
+    /** Whether two copies of one run and group show the same instant. */
+    public boolean sharesInstantWith(VolumeSummary other) {
+        return (finished.isAfter(other.finished) ? this : other).membership.isIdle()
+                || (membership.instant().isPresent() && membership.instant().equals(other.membership.instant()));
+    }
+
     /** The consistency for tables and plans, such as "live, with hooks" or "paused (0.25 s)". */
     public LocalizedMessage consistencyLabel() {
         LocalizedMessage label = consistency.label(withHooks);

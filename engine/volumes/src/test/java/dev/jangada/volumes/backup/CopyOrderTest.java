@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,7 +85,7 @@ final class CopyOrderTest {
             true,  f d d! s,          s+d d! f
             true,  f@a d f d@a,       d+f d@a+f@a
             true,  f s d-slow,        s+f d-slow
-            false, f2 f1 d-slow,      f2 f1 d-slow
+            false, d-slow f2 f1,      f2 f1 d-slow
             """)
     void steps(boolean together, String quickestFirst, String expected) {
         var steps = new ArrayList<String>();
@@ -95,7 +95,11 @@ final class CopyOrderTest {
                                 .toList(),
                         together,
                         member -> member.name().name().endsWith("slow"))
-                .run(1, step -> steps.add(names(step.stream().flatMap(member -> member.copies().stream()))), _ -> {});
+                .run(
+                        1,
+                        5,
+                        step -> steps.add(names(step.stream().flatMap(member -> member.copies().stream()))),
+                        _ -> {});
 
         assertThat(String.join(" ", steps)).isEqualTo(expected);
     }
@@ -111,16 +115,18 @@ final class CopyOrderTest {
                             "node" + random.nextInt(8)))
                     .toList();
             var left = new CopyOnWriteArrayList<>(members);
-            Set<String> busy = ConcurrentHashMap.newKeySet();
+            Set<String> busy = new CopyOnWriteArraySet<>();
             var released = new CopyOnWriteArrayList<String>();
 
             new CopyQueue(members, random.nextBoolean(), _ -> false)
                     .run(
                             4,
+                            5,
                             step -> {
                                 Set<String> nodes =
                                         step.stream().map(Member::nodeOfPods).collect(Collectors.toSet());
                                 assertThat(nodes).allMatch(busy::add).noneMatch(released::contains);
+                                assertThat(Set.copyOf(busy)).hasSizeLessThanOrEqualTo(Math.max(5, nodes.size()));
                                 assertThat(step).hasSizeLessThanOrEqualTo(PauseRules.MAX_PODS);
                                 assertThat(left)
                                         .noneMatch(other -> !step.contains(other)
@@ -150,6 +156,7 @@ final class CopyOrderTest {
 
         assertThatThrownBy(() -> queue.run(
                         4,
+                        5,
                         step -> {
                             throw new IllegalStateException(
                                     step.getFirst().name().name());

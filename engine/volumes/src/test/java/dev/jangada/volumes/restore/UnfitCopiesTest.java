@@ -36,7 +36,7 @@ final class UnfitCopiesTest {
                         flags.contains("unchanged") ? Consistency.UNCHANGED : Consistency.PAUSED,
                         false,
                         started,
-                        started.plusSeconds(30),
+                        started.plusSeconds(flags.contains("idle") ? 300 : 30),
                         1,
                         1,
                         Duration.ZERO,
@@ -68,6 +68,8 @@ final class UnfitCopiesTest {
             db:PostgreSQL:1:together web::2,                                          FILES_BEHIND
             db:PostgreSQL:2 web::1:idle,
             db:PostgreSQL:2 web::1:idle+other-run,                                    FILES_BEHIND
+            db:PostgreSQL:9 web::1:idle,                                              FILES_BEHIND
+            db:Redis/Valkey:1 standby:Redis/Valkey:2,
             db:PostgreSQL:2 db::1,
             db:Prometheus:2 web::1,
             db-0:etcd:1 db-1:etcd:2,                                                  MEMBERS_APART
