@@ -30,6 +30,7 @@ func copyOnce(from, to string) error {
 // stopUsers stops all processes of the containers that have mounted a volume, so that a copy is of one moment, like a real snapshot.
 func stopUsers(volume string) (resume func()) {
 	stopped := map[int]bool{}
+	start := time.Now()
 	// A process can fork before its signal arrives, so look again until there is no new one.
 	for known := -1; known < len(stopped); {
 		known = len(stopped)
@@ -41,8 +42,8 @@ func stopUsers(volume string) (resume func()) {
 			}
 			stopped[pid] = true
 			_ = syscall.Kill(pid, syscall.SIGSTOP)
-			// The limit is for a parent in vfork, which waits for its stopped child and writes nothing.
-			for start := time.Now(); runs(process) && time.Since(start) < stopTimeout; {
+			// The limit is for frozen processes, and for a parent in vfork, which waits for its stopped child. Both write nothing.
+			for runs(process) && time.Since(start) < stopTimeout {
 				time.Sleep(time.Millisecond)
 			}
 		}
