@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -102,12 +103,33 @@ public record ChangeExpiry(
         }
         var superseded = new ArrayList<>(snapshots.subList(kept, snapshots.size()));
         ChangesSnapshot.aroundReadFailures(generations).forEach((after, before) -> {
+            List<ChangesSnapshot> since = generations.subList(0, generations.indexOf(after) + 1);
             // A repair takes the changes from it if it can be read again.
-            if (before.snapshot().time().isAfter(keepSince)) {
+            if (before.snapshot().time().isAfter(keepSince) && !hasExpired(repository, log, since.reversed())) {
                 superseded.removeAll(List.of(after.id(), before.id()));
             }
         });
         return new ChangeExpiry(cluster, bases, held, cuts, superseded, snapshots.subList(0, kept));
+    }
+
+    /**
+     * Whether the log has been cut beyond all changes of a snapshot. Its date does not always tell: after a clock was ahead, all later
+     * snapshots have that date.
+     *
+     * @param oldestFirst that snapshot, and the later ones in case it cannot be read
+     */
+    private static boolean hasExpired(Repository repository, ChangeLog log, List<ChangesSnapshot> oldestFirst) {
+        Map<String, FoldIndex.Entry> now = log.catalog().folded().index().timelines();
+        Map<String, FoldIndex.Entry> then = Folded.open(
+                        oldestFirst, repository::uncachedTree, repository.location(), _ -> {})
+                .index()
+                .timelines();
+        return !then.isEmpty()
+                && then.entrySet().stream().allMatch(timeline -> {
+                    long floor = now.getOrDefault(timeline.getKey(), timeline.getValue())
+                            .floor();
+                    return timeline.getValue().spans().stream().allMatch(span -> span.last() <= floor);
+                });
     }
 
     /** The end of the last span that has a backup, preferably in the live timeline. */

@@ -23,7 +23,8 @@ final class RareEpisodes {
                 new Episode("END_OF_HOLD_VANISHES", RareEpisodes::endOfHoldVanishes),
                 new Episode("UNCHANGED_VOLUME_IS_ARCHIVED", RareEpisodes::unchangedVolumeIsArchived),
                 new Episode("HELD_COPY_IS_DAMAGED", RareEpisodes::heldCopyIsDamaged),
-                new Episode("BASE_IS_RECORDED_LATE", RareEpisodes::baseIsRecordedLate));
+                new Episode("BASE_IS_RECORDED_LATE", RareEpisodes::baseIsRecordedLate),
+                new Episode("BAD_SECTOR_AFTER_FAST_CLOCK", RareEpisodes::badSectorAfterFastClock));
     }
 
     /** The backups that have ended a hold vanish, while older ones that have it remain. The alarm must not return. */
@@ -110,6 +111,34 @@ final class RareEpisodes {
                     .as("guarantee 1: the first moment has its volume data")
                     .isPresent();
         }
+    }
+
+    /** All later snapshots of the change log have the date of that clock. The one with unreadable changes must still expire. */
+    private static void badSectorAfterFastClock(Simulation life) {
+        life.hasKills = false;
+        life.faults.add(Fault.CLOCK_AHEAD);
+        life.suspect.add("clock");
+        life.time.setError(Duration.ofDays(400));
+        life.cluster.work();
+        life.record(true);
+        life.time.setError(Duration.ZERO);
+        life.endFaults();
+        life.nights(2);
+        FakeDisk disk = life.machine.disk;
+        Set<String> older = disk.files().keySet();
+        life.cluster.work();
+        life.record(true);
+
+        life.faults.add(Fault.UNREADABLE_FILE);
+        disk.files().forEach((name, file) -> {
+            if (file.handle.kind() == FileKind.PACK && !older.contains(name)) {
+                disk.failReadsOf(name);
+            }
+        });
+        var _ = Fault.damaged(life);
+        life.cluster.work();
+        life.record(true);
+        repair(life, Fault.UNREADABLE_FILE);
     }
 
     private static List<String> volumePacks(FakeDisk disk, Predicate<Handle> wanted) {

@@ -159,6 +159,8 @@ final class Restorer implements AutoCloseable {
 
     Map<String, String> files(VolumeBackup backup) {
         return knownVolumes.computeIfAbsent(backup.id(), _ -> {
+            // Neither a restore nor a copy does without it.
+            var _ = store.record(backup);
             var files = new TreeMap<String, String>();
             StoredTree tree = store.content(backup).files();
             tree.walk("", (path, _) -> files.put(path, text(tree.read(path))));

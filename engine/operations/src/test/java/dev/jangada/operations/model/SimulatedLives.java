@@ -79,7 +79,7 @@ abstract class SimulatedLives {
                 String fails = "-Djangada.seed=" + property + " fails";
                 String reason = e instanceof AssertionError ? String.valueOf(e.getMessage()) : trace.toString();
                 hasFailed = true;
-                System.out.println(fails + " after:\n" + life.history() + "\nNotified: "
+                System.out.println(fails + " after:\n" + life.history() + "\nSo far: " + life.counts + "\nNotified: "
                         + life.machine.monitor.problems().toString().replace('\n', ' ') + "\n" + reason);
                 return new Outcome(
                         life.age(),
