@@ -7,6 +7,7 @@ import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.capture.TreeCapture;
+import dev.jangada.filetree.remote.GroupPause;
 import dev.jangada.filetree.remote.Pause;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.Staged;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -85,13 +87,72 @@ record PauseBench(ConnectedHost host, Repository repository) {
     private void measureAll(List<Integer> megabytes) {
         sh("""
             for groups in /sys/fs/cgroup /sys/fs/cgroup/*/; do mount -o remount,bind,rw $groups || :; done
-            group=$(ls -d /sys/fs/cgroup/unified 2>/dev/null || echo /sys/fs/cgroup)/%s
-            mkdir $group
-            setsid -f sh -c "echo \\$\\$ >$group/cgroup.procs; exec sleep 1d" </dev/null >/dev/null 2>&1""".formatted(MEMBER));
+            for pod in 0 1 2; do
+              group=$(ls -d /sys/fs/cgroup/unified 2>/dev/null || echo /sys/fs/cgroup)/%s$pod
+              mkdir $group
+              setsid -f sh -c "echo \\$\\$ >$group/cgroup.procs; exec sleep 1d" </dev/null >/dev/null 2>&1
+            done""".formatted(MEMBER));
         System.out.println("| volume | changed | pause | `cat` | ratio |\n" + "|---".repeat(5) + "|");
         megabytes.forEach(changed -> measure("empty", ":", changed));
         measure("10 GB in 10 files", "for i in $(seq 10); do fallocate -l 1GB file-$i; done", 100);
         measure("200,000 files", "for i in $(seq 2000); do mkdir $i; (cd $i; touch $(seq 100)); done", 100);
+        System.out.println("\n| changed in each of three Pods | slowest alone | longest together | ratio |\n"
+                + "|---".repeat(4) + "|");
+        List.of(10, 100).forEach(this::measureGroup);
+    }
+
+    private Pause pause(int pod) {
+        return new Pause(
+                host, new Pause.Groups("none", List.of(MEMBER + pod)), Pause.Budget.configured(Duration.ofSeconds(30)));
+    }
+
+    private void measureGroup(int megabytes) {
+        sh(
+                "rm -rf %s; for pod in 0 1 2; do mkdir -p %1$s/$pod; cd %1$s/$pod; head -c %dMB /dev/urandom | split -b 10MB; done; sync -f ."
+                        .formatted(VOLUME, megabytes));
+        var alone = new ArrayList<Double>();
+        var together = new ArrayList<Double>();
+        for (int run = 0; run < RUNS_PER_ROW; run++) {
+            alone.add(longestOfThree(false));
+            together.add(longestOfThree(true));
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "| %d MB | %s | %s | %s |%n",
+                megabytes,
+                Median.seconds(Median.of(alone)),
+                Median.seconds(Median.of(together)),
+                Median.ratio(Median.of(together), Median.of(alone)));
+    }
+
+    private double longestOfThree(boolean together) {
+        try (Pause first = pause(0);
+                Pause second = pause(1);
+                Pause third = pause(2)) {
+            List<Pause> all = List.of(first, second, third);
+            for (int pod = 0; pod < all.size(); pod++) {
+                var directory = new Pause.Directory(
+                        RemoteDirectory.open(HostDirectory.of(host, VOLUME + "/" + pod), SETTLED), Instant.EPOCH, 0);
+                all.get(pod)
+                        .rehearse(
+                                List.of(directory),
+                                all.size(),
+                                Optional.of(Duration.ZERO).filter(_ -> together));
+            }
+            if (!together) {
+                all.forEach(pause -> pause.freeze(() -> {}));
+            } else if (!GroupPause.run(all.stream()
+                            .map(pause -> new GroupPause.Part(pause, () -> {}, false))
+                            .toList())
+                    .hasOverlapped()) {
+                throw new IllegalStateException("the pauses have no common instant");
+            }
+            return all.stream()
+                            .mapToLong(pause -> pause.length().toMillis())
+                            .max()
+                            .orElseThrow()
+                    / 1e3;
+        }
     }
 
     private void measure(String title, String fill, int megabytes) {
@@ -110,10 +171,7 @@ record PauseBench(ConnectedHost host, Repository repository) {
                                 "start=$(date +%%s%%N); cat %s/changing/* >/var/lib/copy; echo $(($(date +%%s%%N) - start)); rm /var/lib/copy"
                                         .formatted(VOLUME)))
                         / 1e9);
-                try (var pause = new Pause(
-                        host,
-                        new Pause.Groups("none", List.of(MEMBER)),
-                        Pause.Budget.configured(Duration.ofSeconds(30)))) {
+                try (var pause = pause(0)) {
                     List<Staged> staged = pause.run(
                             List.of(new Pause.Directory(
                                     RemoteDirectory.open(directory, SETTLED), first.settledBefore(), 0)),
