@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Hands out the steps of a run. Each node has one step at a time, in the given order of the members, and the steps of an application keep the
+ * Hands out the steps of a run. Each node has one step at a time, in the given order of the members, and the steps of a namespace keep the
  * {@link SafeOrder}. Thread-safe.
  */
 final class CopyQueue {
@@ -67,11 +67,10 @@ final class CopyQueue {
         var steps = new ArrayList<Step>();
         members.stream()
                 .collect(Collectors.groupingBy(
-                        member -> isDetached.test(member) ? member.name().toString() : member.application()))
+                        member -> isDetached.test(member) ? member.name().toString() : member.chain()))
                 .forEach((chain, all) -> {
                     var reached = new EnumMap<Member.Role, Integer>(Member.Role.class);
-                    for (List<Member> some : SafeOrder.steps(
-                            all, member -> together && member.obstacle().isEmpty(), CopyQueue::fits)) {
+                    for (List<Member> some : stepsOf(all, together)) {
                         int position = Stream.concat(
                                         some.stream().map(member -> positions.getOrDefault(member.name(), 0)),
                                         reached.entrySet().stream()
@@ -87,6 +86,20 @@ final class CopyQueue {
                 });
         steps.sort(Comparator.comparingInt(Step::position));
         steps.forEach(step -> unfinished.put(step.name(), step));
+    }
+
+    /** The steps of all groups of a chain, in the safe order. */
+    private static List<List<Member>> stepsOf(List<Member> chain, boolean together) {
+        Predicate<Member> mayJoin = member -> together && member.obstacle().isEmpty();
+        return chain.stream()
+                .collect(Collectors.groupingBy(Member::application, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(group -> SafeOrder.steps(group, mayJoin, CopyQueue::fits).stream())
+                .sorted(Comparator.comparing(
+                                (List<Member> step) -> step.getFirst().role())
+                        .thenComparing(step -> step.getLast().role()))
+                .toList();
     }
 
     /** Whether some members have few enough Pods for one step. */

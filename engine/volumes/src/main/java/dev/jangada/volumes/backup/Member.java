@@ -127,9 +127,14 @@ record Member(
         return copies.getFirst().name();
     }
 
-    /** The same for all members that belong together. A volume to which no Pod writes belongs to none. */
+    /** The same for all members that are paused together if they can be. A volume to which no Pod writes belongs to none. */
     String application() {
         return writers.isEmpty() ? name().toString() : name().namespace() + " " + group;
+    }
+
+    /** The same for all members that keep the safe order among them. Groups divide the pauses of a namespace, but not that order. */
+    String chain() {
+        return writers.isEmpty() ? name().toString() : name().namespace();
     }
 
     /** Where its files are read; empty if the scheduler chooses. */
@@ -150,7 +155,7 @@ record Member(
 
     /** Whether the safe order puts it before another. */
     boolean precedes(Member other) {
-        return role.compareTo(other.role) < 0 && application().equals(other.application());
+        return role.compareTo(other.role) < 0 && chain().equals(other.chain());
     }
 
     Member with(Role found) {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds out which members of an application are databases and standbys, before any is copied. */
+/** Finds out which members of a namespace are databases and standbys, before any is copied. */
 final class Roles {
 
     /** The labels of CloudNativePG, Crunchy, Zalando, MOCO, Oracle's operator and Bitnami's charts. */
@@ -41,9 +41,8 @@ final class Roles {
 
     /** Looks only into new volumes, and into those of PostgreSQL, whose roles change with a failover. */
     static List<Member> assign(RunContext run, List<Member> members) {
-        Map<String, Long> sizes =
-                members.stream().collect(Collectors.groupingBy(Member::application, Collectors.counting()));
-        Predicate<Member> hasPeers = member -> sizes.getOrDefault(member.application(), 0L) > 1;
+        Map<String, Long> sizes = members.stream().collect(Collectors.groupingBy(Member::chain, Collectors.counting()));
+        Predicate<Member> hasPeers = member -> sizes.getOrDefault(member.chain(), 0L) > 1;
         var roles = new Roles(run);
         run.hosts()
                 .visit(

@@ -180,8 +180,7 @@ public final class VolumeBackupRun {
                             .forEach(claim -> dumped.add(new VolumeName(command.namespace(), claim)));
                 }));
         List<Member> members = Roles.assign(run, Member.of(quickestFirst(plan.copies())));
-        boolean hasApplications =
-                members.stream().map(Member::application).distinct().count() < members.size();
+        boolean hasApplications = members.stream().map(Member::chain).distinct().count() < members.size();
         Set<VolumeName> late = hasApplications ? slowAmong(timedOutLastTime()) : Set.of();
         Predicate<Member> isSlow =
                 member -> member.copies().stream().map(Copy::name).anyMatch(late::contains);

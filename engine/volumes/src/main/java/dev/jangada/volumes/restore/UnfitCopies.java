@@ -53,6 +53,15 @@ public final class UnfitCopies {
                                             .allMatch(each -> each.consistency() == Consistency.UNCHANGED)));
         }
 
+        /** A group with a database is an application of its own. Any other may use each database of the namespace. */
+        List<Part> relatedAmong(List<Part> primaries) {
+            String group = summary.membership().group();
+            List<Part> own = primaries.stream()
+                    .filter(other -> other.summary.membership().group().equals(group))
+                    .toList();
+            return own.isEmpty() ? primaries : own;
+        }
+
         boolean isOlderThan(Part other) {
             return !summary.membership()
                     .instant()
@@ -75,17 +84,13 @@ public final class UnfitCopies {
     /** The warnings for volumes that are restored at once. */
     public static List<LocalizedMessage> warnings(VolumeStore store, List<VolumeBackup> backups) {
         var warnings = new ArrayList<LocalizedMessage>();
-        for (List<VolumeBackup> application : backups.stream()
-                .collect(Collectors.groupingBy(
-                        backup -> backup.name().namespace() + " "
-                                + backup.summary().membership().group(),
-                        TreeMap::new,
-                        Collectors.toList()))
+        for (List<VolumeBackup> namespace : backups.stream()
+                .collect(Collectors.groupingBy(backup -> backup.name().namespace(), TreeMap::new, Collectors.toList()))
                 .values()) {
-            if (application.size() > 1
-                    && application.stream()
+            if (namespace.size() > 1
+                    && namespace.stream()
                             .anyMatch(backup -> backup.summary().database().isPresent())) {
-                List<String> galera = application.stream()
+                List<String> galera = namespace.stream()
                         .filter(backup -> has(store, backup, DatabaseKind.MYSQL, GALERA_FILE))
                         .map(backup -> backup.name().toString())
                         .toList();
@@ -93,7 +98,7 @@ public final class UnfitCopies {
                     warnings.add(LocalizedMessage.of(
                             VolumeRestoreMessage.GALERA_NEEDS_BOOTSTRAP, String.join(", ", galera)));
                 }
-                warnings.addAll(of(application.stream()
+                warnings.addAll(of(namespace.stream()
                         .flatMap(backup -> part(store, backup).stream())
                         .toList()));
             }
@@ -117,7 +122,7 @@ public final class UnfitCopies {
         }
     }
 
-    /** The warnings for the volumes of one application. */
+    /** The warnings for the volumes of one namespace. */
     static List<LocalizedMessage> of(List<Part> parts) {
         Set<String> standbys =
                 parts.stream().filter(Part::isStandby).map(Part::pod).collect(Collectors.toSet());
@@ -128,7 +133,9 @@ public final class UnfitCopies {
         Set<String> withRows = DatabaseServer.all().map(DatabaseServer::product).collect(Collectors.toSet());
         var found = new EnumMap<VolumeRestoreMessage, SortedSet<String>>(VolumeRestoreMessage.class);
         for (Part part : parts) {
-            List<Part> apart = primaries.stream().filter(part::isApartFrom).toList();
+            List<Part> apart = part.relatedAmong(primaries).stream()
+                    .filter(part::isApartFrom)
+                    .toList();
             List<Part> peers = apart.stream()
                     .filter(other -> other.server().equals(part.server()))
                     .toList();
@@ -142,7 +149,10 @@ public final class UnfitCopies {
                                     ? VolumeRestoreMessage.STANDBY_BEHIND
                                     : VolumeRestoreMessage.STANDBY_AHEAD);
                 }
-            } else if (peers.stream().anyMatch(other -> other.template().equals(part.template()))) {
+            } else if (part.server().isPresent()
+                    && primaries.stream()
+                            .filter(part::isApartFrom)
+                            .anyMatch(other -> other.template().equals(part.template()))) {
                 note.accept(VolumeRestoreMessage.MEMBERS_APART);
             } else if (servers.stream().noneMatch(server -> server.pod().equals(part.pod()))
                     && apart.stream()

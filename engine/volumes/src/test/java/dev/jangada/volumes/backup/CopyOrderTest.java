@@ -83,7 +83,9 @@ final class CopyOrderTest {
             true,  f! f d s s!,       s! s+d+f f!
             true,  f d d!,            d! d+f
             true,  f d d! s,          s+d d! f
-            true,  f@a d f d@a,       d+f d@a+f@a
+            true,  f@a d f d@a,       d@a+f@a d+f
+            true,  f@a d s@b,         s@b d f@a
+            true,  f@a f d,           d+f f@a
             true,  f s d-slow,        s+f d-slow
             false, d-slow f2 f1,      f2 f1 d-slow
             """)
@@ -111,7 +113,8 @@ final class CopyOrderTest {
             List<Member> members = IntStream.range(0, random.nextInt(50))
                     .mapToObj(i -> member(
                             "n" + random.nextInt(3),
-                            "sdf".charAt(random.nextInt(3)) + "" + i + (random.nextInt(8) == 0 ? "!" : ""),
+                            "sdf".charAt(random.nextInt(3)) + "" + i + (random.nextInt(4) == 0 ? "@a" : "")
+                                    + (random.nextInt(8) == 0 ? "!" : ""),
                             "node" + random.nextInt(8)))
                     .toList();
             var left = new CopyOnWriteArrayList<>(members);
@@ -136,6 +139,7 @@ final class CopyOrderTest {
                                                                 .compareTo(step.getLast()
                                                                         .role())
                                                         < 0);
+                                assertThat(left).noneMatch(other -> other.precedes(step.getFirst()));
                                 LockSupport.parkNanos(100_000);
                                 assertThat(step).allMatch(left::remove);
                                 busy.removeAll(nodes);

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class UnfitCopiesTest {
 
-    /** Reads {@code POD:PRODUCT:MINUTE:FLAGS}. */
+    /** Reads {@code POD:PRODUCT:MINUTE:FLAGS@GROUP}. */
     private static UnfitCopies.Part part(String text) {
         String[] fields = (text + ":").split(":", -1);
         String flags = fields[3];
         Instant started = Instant.ofEpochSecond(60 * Long.parseLong(fields[2]));
         var membership = new Membership(
-                "",
+                flags.replaceFirst("[^@]*@?", ""),
                 false,
                 flags.contains("idle"),
                 Optional.of(Instant.ofEpochSecond(600)).filter(_ -> flags.contains("together")));
@@ -74,6 +74,10 @@ final class UnfitCopiesTest {
             db:Prometheus:2 web::1,
             db-0:etcd:1 db-1:etcd:2,                                                  MEMBERS_APART
             one-0:etcd:1 two-0:etcd:2,
+            db:PostgreSQL:2 web::1:@files,                                            FILES_BEHIND
+            db:PostgreSQL:1:@a web::2:@a other:MongoDB:3,
+            db:PostgreSQL:1 standby:PostgreSQL:2:@a,                                  STANDBY_AHEAD
+            db-0:etcd:1 db-1:etcd:2:@a,                                               MEMBERS_APART
             """)
     void warnings(String volumes, @Nullable VolumeRestoreMessage expected) {
         assertThat(UnfitCopies.of(
