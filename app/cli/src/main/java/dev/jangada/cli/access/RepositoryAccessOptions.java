@@ -91,6 +91,13 @@ public final class RepositoryAccessOptions {
         defaultLockWait = limit;
     }
 
+    /** Uses a copy unless {@code --repository} is given, or the settings no longer have it; before the repository is opened. */
+    public void preferCopy(Jangada jangada, String name) {
+        if (url == null && jangada.globals().settings().copy(name).isPresent()) {
+            url = name;
+        }
+    }
+
     /** The cluster with the repository that these options name. */
     public Cluster cluster(Jangada jangada) {
         if (cluster == null) {

@@ -51,6 +51,7 @@ final class RestoreResumeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         restore.requireNoOptions("resume");
         RestoreFolder folder = RestoreRun.restores(jangada).open(id);
+        folder.repositoryCopy().ifPresent(copy -> repository.access().preferCopy(jangada, copy));
         RestoreReport before = RestoreReport.of(folder);
         if (RestoreState.of(before) == RestoreState.DONE) {
             try (RestoreOutput output = apply.output.open(jangada, FollowUpCommand.of(jangada, repository.access()))) {

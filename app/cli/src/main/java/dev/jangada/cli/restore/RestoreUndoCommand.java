@@ -22,6 +22,7 @@ final class RestoreUndoCommand extends EarlierRestoreCommand {
     @Override
     public Integer call() throws IOException {
         RestoreFolder done = earlier("undo");
+        done.repositoryCopy().ifPresent(copy -> repository.preferCopy(jangada, copy));
         try (RestoreRun undo = RestoreRun.undo(jangada, done, apply.cluster(), repository)) {
             return finish(undo);
         }

@@ -143,6 +143,9 @@ public final class ApplyRestore {
             RestoreListener listener,
             Optional<VolumeAccess> access,
             Optional<ClusterStateSource.Origin> origin) {
+        if (origin.isPresent() || access.isPresent()) {
+            cluster.repository().copy().ifPresent(copy -> restore.folder().noteRepositoryCopy(copy.name()));
+        }
         Instant begun = Instant.now();
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;

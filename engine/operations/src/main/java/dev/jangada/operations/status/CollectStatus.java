@@ -213,7 +213,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                     PlanHeader plan = restore.plan().header();
                     return new InterruptedRestore(
                             restore.folder().id(),
-                            plan.source(),
+                            plan.origin(),
                             restore.began().orElse(plan.created()),
                             plan.target().uid(),
                             plan.target().server());

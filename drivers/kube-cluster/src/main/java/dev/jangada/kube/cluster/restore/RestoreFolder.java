@@ -1,7 +1,12 @@
 package dev.jangada.kube.cluster.restore;
 
+import dev.jangada.files.AtomicFile;
 import dev.jangada.files.journal.JournalFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The folder of one restore: {@code plan.jsonl}, {@code journal.jsonl}, and in {@code before} the objects that the restore overwrites or
@@ -10,6 +15,8 @@ import java.nio.file.Path;
  * @param state the folder and its lock
  */
 public record RestoreFolder(JournalFolder state) {
+
+    private static final String COPY_FILE = "repository-copy";
 
     /** The restore in a directory. */
     public RestoreFolder(Path path) {
@@ -39,6 +46,28 @@ public record RestoreFolder(JournalFolder state) {
     /** Where the overwritten and deleted objects are saved, as a dump. */
     public Path before() {
         return path().resolve("before");
+    }
+
+    /** The name of the copy of the repository in which this restore has begun; empty for any other repository. */
+    public Optional<String> repositoryCopy() {
+        try {
+            return Optional.of(Files.readString(path().resolve(COPY_FILE)));
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Sets {@link #repositoryCopy}. The plan and the saved volumes name IDs that only this copy has.
+     *
+     * @throws dev.jangada.problem.Problem if the folder cannot be written
+     */
+    public void noteRepositoryCopy(String name) {
+        try {
+            AtomicFile.replace(path().resolve(COPY_FILE), name.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(path(), e);
+        }
     }
 
     /** The source of a {@code restore start}: the stopped objects as they are when started. */
