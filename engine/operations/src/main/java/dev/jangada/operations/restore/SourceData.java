@@ -1,5 +1,6 @@
 package dev.jangada.operations.restore;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
@@ -9,6 +10,7 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeBackups;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
@@ -17,6 +19,7 @@ import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.exec.RestoreHooks;
+import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnfitCopies;
@@ -122,8 +125,7 @@ final class SourceData implements VolumeBackups {
                 .filter(entry ->
                         entry.has(PlannedData.Use.KEPT) && find(entry.source()).isPresent())
                 .limit(MAX_COMMANDS)
-                .map(this::overwriteCommand)
-                .forEach(notes::add);
+                .forEach(entry -> notes.add(aboutKept(entry, entries)));
         entries.stream().filter(PlanEntry::writesData).forEach(entry -> {
             backup(entry.source())
                     .filter(backup -> backup.warnings() > 0)
@@ -158,14 +160,41 @@ final class SourceData implements VolumeBackups {
         return List.copyOf(notes);
     }
 
-    private Reason overwriteCommand(PlanEntry entry) {
-        List<String> what = entry.source().equals(entry.target())
-                ? List.of(entry.name())
-                : List.of(entry.name(), "--source-pvc", entry.source().path());
-        return Reason.of(
-                RestoreMessage.DATA_KEPT,
-                entry.target().path(),
-                OverwriteDraft.command(cluster, target, what, entry.namespace(), sourceName()));
+    /** Names the command that overwrites a PVC. For a replica, that covers all of them, because it would catch up from the others. */
+    private Reason aboutKept(PlanEntry entry, List<PlanEntry> entries) {
+        if (!entry.source().equals(entry.target())) {
+            return overwriteCommand(
+                    entry, entry.name(), "--source-pvc", entry.source().path());
+        }
+        for (KubeObject workload : VolumeUsers.of(objects, entry.source()).workloads()) {
+            ObjectNode tree = workload.tree();
+            List<PlanEntry> replicas = entries.stream()
+                    .filter(other -> other.source().namespace().equals(entry.namespace())
+                            && PodTemplates.ordinal(tree, other.name()).isPresent())
+                    .toList();
+            if (replicas.contains(entry) && replicas.size() > 1) {
+                String[] all = {"--workload", "statefulset/" + workload.name()};
+                return replicas.stream().noneMatch(PlanEntry::writesData)
+                        ? overwriteCommand(entry, all)
+                        : Reason.of(
+                                RestoreMessage.DATA_OTHER_REPLICAS,
+                                workload.key().path(),
+                                MissingVolumes.some(replicas.stream()
+                                        .filter(other -> !other.writesData())
+                                        .map(PlanEntry::name)
+                                        .toList()),
+                                command(entry, all));
+            }
+        }
+        return overwriteCommand(entry, entry.name());
+    }
+
+    private Reason overwriteCommand(PlanEntry entry, String... what) {
+        return Reason.of(RestoreMessage.DATA_KEPT, entry.target().path(), command(entry, what));
+    }
+
+    private String command(PlanEntry entry, String... what) {
+        return OverwriteDraft.command(cluster, target, List.of(what), entry.namespace(), sourceName());
     }
 
     private String sourceName() {

@@ -30,6 +30,9 @@ class VolumeSetsTest {
 
     private static final String NAMESPACE = """
         {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}""";
+    private static final String PVC = """
+        {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
+         "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
     private static final String WORKLOAD = """
         {"apiVersion":"apps/v1","kind":"%s","metadata":{"name":"%s","namespace":"shop",
           "annotations":{"meta.helm.sh/release-name":"%s","meta.helm.sh/release-namespace":"shop"}},
@@ -51,9 +54,7 @@ class VolumeSetsTest {
             objects.add("""
                 {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
                  "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""".formatted(name));
-            objects.add("""
-                {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
-                 "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""".formatted(name));
+            objects.add(PVC.formatted(name));
         }
         objects.add(WORKLOAD.formatted("StatefulSet", "db", "store", TEMPLATE, "cache"));
         objects.add(WORKLOAD.formatted("StatefulSet", "db-read", "other", TEMPLATE, "cache"));
@@ -135,6 +136,29 @@ class VolumeSetsTest {
 
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.err()).containsIgnoringWhitespaces(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, The PVC shop/data-db-1 keeps the data", "3, 'keep their current data (data-db-0, data-db-1)'"})
+    void aRestoreOfObjectsProposesToOverwriteAllReplicas(int replicas, String text, @TempDir Path folder)
+            throws IOException {
+        var source = new FakeSource("live:cais")
+                .add(NAMESPACE)
+                .add(WORKLOAD.formatted("StatefulSet", "db", "store", TEMPLATE, "cache"));
+        var volumes = new ArrayList<String>();
+        for (int replica = 0; replica < replicas; replica++) {
+            source.add(PVC.formatted("data-db-" + replica));
+            volumes.add("shop/data-db-" + replica);
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(Instant.now().minus(Duration.ofHours(1)), source, volumes, List.of(), List.of());
+
+        CliResult plan = own.fixture().run("restore", "--from=backup:latest", "-n", "shop", "--dry-run");
+
+        assertThat(plan.out())
+                .containsIgnoringWhitespaces(text, "volumes restore --workload statefulset/db -n shop")
+                .doesNotContain("volumes restore data-db");
     }
 
     @Test
