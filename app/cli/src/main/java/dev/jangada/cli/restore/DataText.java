@@ -118,6 +118,10 @@ final class DataText {
                             ? RestoreCommandMessage.RESTORE_DATA_INCOMPLETE
                             : RestoreCommandMessage.RESTORE_DATA_WAITING,
                     undo);
+        } else if (result.volumes() == 0
+                && report.plan().header().overwritesData()
+                && !report.failures().isEmpty()) {
+            terminal.say(RestoreCommandMessage.RESTORE_DATA_UNTOUCHED);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
@@ -81,8 +82,22 @@ final class ApplicationsTest {
                 .containsIgnoringWhitespaces("The other replicas", "--workload statefulset/etcd -n store");
         assertThat(orders()).containsOnly("");
 
+        // The undo finds this copy by itself.
+        Files.writeString(
+                folder.resolve("jangada.yaml"),
+                "copies: [{name: disk, url: '" + folder.resolve("disk") + "'}]\n",
+                StandardOpenOption.APPEND);
+        trial.succeeds("repository", "init", "--repository=disk");
+        trial.succeeds("backup", "copy");
         String report = trial.succeeds(
-                "volumes", "restore", "--workload=statefulset/etcd", "-n", "store", "--from=backup:latest", "--yes");
+                "volumes",
+                "restore",
+                "--workload=statefulset/etcd",
+                "-n",
+                "store",
+                "--from=backup:latest",
+                "--repository=disk",
+                "--yes");
         etcdctl(2, "put", "order/2", "new");
         assertThat(orders()).containsOnly("paid\nnew\n");
 
@@ -184,6 +199,12 @@ final class ApplicationsTest {
         assertThat(backUp(trial)).containsExactly("data-db-0 live!", "log paused", "pages paused");
         assertThat(trial.succeeds("volumes", "restore", "--all", "-n", "mixed", "--from=backup:latest", "--dry-run"))
                 .containsIgnoringWhitespaces("mixed/data-db-0 is not protected", "no data directory in any PVC");
+
+        lab.kubectl("create", "quota", "no-pods", "--hard=pods=0", "-n", "mixed");
+        CliResult refused = trial.backups()
+                .run("volumes", "restore", "mixed/data-db-0", "--from=backup:latest", "--wait-for-volumes=5s", "--yes");
+        assertThat(refused.code()).isEqualTo(3);
+        assertThat(refused.out()).containsIgnoringWhitespaces("has not changed the files of any volume");
         lab.deleteNamespace("mixed");
     }
 
