@@ -12,6 +12,7 @@ public enum PauseMessage implements Message {
     PAUSE_OPTED_OUT,
     PAUSE_SYSTEM_POD,
     PAUSE_NEEDS_CONSENT,
+    PAUSE_ETCD_NEEDS_CONSENT,
     PAUSE_POD_STARTING,
     PAUSE_HAS_HOOKS,
     PAUSE_STRICT_PROBE,

@@ -135,7 +135,7 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
         }
         if (!hasConsent && needsConsent(pod)) {
             throw refusal(
-                    PauseMessage.PAUSE_NEEDS_CONSENT,
+                    runsEtcd(pod) ? PauseMessage.PAUSE_ETCD_NEEDS_CONSENT : PauseMessage.PAUSE_NEEDS_CONSENT,
                     name,
                     "kubectl annotate pvc -n %s %s %s=true"
                             .formatted(

@@ -103,7 +103,7 @@ class PauseRulesTest {
         /spec/containers/0          | 'volumeMounts': [{'name': 'v', 'mountPropagation': 'Bidirectional'}]  | PAUSE_SYSTEM_POD
         /spec                       | 'hostNetwork': true                                                   | PAUSE_NEEDS_CONSENT
         /spec/containers/0          | 'securityContext': {'privileged': true}                               | PAUSE_NEEDS_CONSENT
-        /spec/containers/0          | 'image': 'example.org:5000/coreos/etcd:v3.5@sha256:00'                | PAUSE_NEEDS_CONSENT
+        /spec/containers/0          | 'image': 'example.org:5000/coreos/etcd:v3.5@sha256:00'                | PAUSE_ETCD_NEEDS_CONSENT
         /spec/containers/0          | 'image': 'registry.k8s.io/sig-storage/nfs-provisioner:v4'             | PAUSE_SYSTEM_POD
         /metadata                   | 'annotations': {'jangada.dev/pause': ' False '}                       | PAUSE_OPTED_OUT
         /metadata                   | 'annotations': {'jangada.dev/pause': 'flase'}                         | PAUSE_OPTED_OUT
@@ -118,7 +118,9 @@ class PauseRulesTest {
 
         claim.withObject("/metadata/annotations").put("jangada.dev/pause", "True");
         assertThat(obstacle(pod(pointer, fields)))
-                .isEqualTo(Optional.of(why).filter(_ -> why != PauseMessage.PAUSE_NEEDS_CONSENT));
+                .isEqualTo(Optional.of(why)
+                        .filter(_ -> why != PauseMessage.PAUSE_NEEDS_CONSENT
+                                && why != PauseMessage.PAUSE_ETCD_NEEDS_CONSENT));
     }
 
     @Test
