@@ -100,7 +100,7 @@ public final class NodeVolumes implements VolumeAccess {
     public static StoredData describe(Id snapshot, VolumeSummary summary) {
         return new StoredData(
                 snapshot.toString(),
-                summary.started(),
+                summary.membership().instant().orElse(summary.started()),
                 summary.bytes(),
                 summary.consistency().code(),
                 summary.withHooks());
