@@ -7,6 +7,7 @@ import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumePath;
@@ -39,7 +40,7 @@ final class Roles {
         this.run = run;
     }
 
-    /** Looks only into new volumes, and into those of PostgreSQL, whose roles change with a failover. */
+    /** Looks only into new volumes, and into those of servers: roles change with a failover, and a client can have the image of its server. */
     static List<Member> assign(RunContext run, List<Member> members) {
         Map<String, Long> sizes = members.stream().collect(Collectors.groupingBy(Member::chain, Collectors.counting()));
         Predicate<Member> hasPeers = member -> sizes.getOrDefault(member.chain(), 0L) > 1;
@@ -61,8 +62,10 @@ final class Roles {
     private boolean isUnknown(Copy copy) {
         return !copy.source().isBlock()
                 && run.catalog().previous(copy.name()).stream()
-                        .allMatch(backup ->
-                                backup.summary().database().equals(Optional.of(DatabaseKind.POSTGRESQL.title())));
+                        .allMatch(backup -> backup.summary()
+                                .database()
+                                .filter(DatabaseServer::isProduct)
+                                .isPresent());
     }
 
     private static Optional<ObjectNode> runningWriter(Copy copy) {
@@ -94,6 +97,7 @@ final class Roles {
                 .flatMap(copy -> names.getOrDefault(copy.name(), List.of()).stream())
                 .toList();
         Stream<String> known = member.copies().stream()
+                .filter(copy -> !names.containsKey(copy.name()))
                 .flatMap(copy -> run
                         .catalog()
                         .previous(copy.name())
@@ -107,7 +111,7 @@ final class Roles {
      * The role of a Pod.
      *
      * @param names what was found in its volumes
-     * @param known the products that its images and its earlier backups show
+     * @param known the products that its images and its earlier backups show, for volumes that were not searched
      */
     static Member.Role of(List<String> names, List<String> known, JsonNode pod) {
         Stream<String> seen = names.stream()

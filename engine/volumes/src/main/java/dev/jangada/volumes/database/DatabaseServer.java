@@ -20,6 +20,11 @@ public sealed interface DatabaseServer extends Database permits Postgresql, Dump
                 .map(DatabaseServer.class::cast);
     }
 
+    /** Whether a product that a volume backup names is one of these servers. */
+    static boolean isProduct(String product) {
+        return all().map(DatabaseServer::product).anyMatch(product::equals);
+    }
+
     /** The server that a container of a Pod runs now. Jobs and toolboxes use the same images only for their clients. */
     static Optional<Database> runningIn(JsonNode pod, JsonNode container) {
         boolean isReady = pod.at("/status/containerStatuses")

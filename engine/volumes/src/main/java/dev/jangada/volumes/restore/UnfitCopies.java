@@ -37,8 +37,9 @@ public final class UnfitCopies {
      * One of the restored volumes.
      *
      * @param pod the name of a Pod that used it
+     * @param isClient whether only the image of that Pod has shown its database
      */
-    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby) {
+    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby, boolean isClient) {
 
         String name() {
             return summary.name().toString();
@@ -70,7 +71,7 @@ public final class UnfitCopies {
         }
 
         Optional<String> server() {
-            return summary.database().filter(product -> !DatabaseKind.isEmbedded(product));
+            return summary.database().filter(product -> !isClient && !DatabaseKind.isEmbedded(product));
         }
 
         /** The same for the PVCs of one claim template of a StatefulSet. */
@@ -116,7 +117,12 @@ public final class UnfitCopies {
                             backup.origin(),
                             pod.pod(),
                             backup.summary().membership().isStandby()
-                                    || has(store, backup, DatabaseKind.POSTGRESQL, Postgresql.STANDBY_FILES)));
+                                    || has(store, backup, DatabaseKind.POSTGRESQL, Postgresql.STANDBY_FILES),
+                            backup.summary()
+                                            .database()
+                                            .filter(DatabaseServer::isProduct)
+                                            .isPresent()
+                                    && !has(store, backup, DatabaseKind.ALL_NAMES)));
         } catch (Problem reportedByTheRestore) {
             return Optional.empty();
         }
@@ -130,7 +136,6 @@ public final class UnfitCopies {
                 parts.stream().filter(part -> part.server().isPresent()).toList();
         List<Part> primaries =
                 servers.stream().filter(part -> !standbys.contains(part.pod())).toList();
-        Set<String> withRows = DatabaseServer.all().map(DatabaseServer::product).collect(Collectors.toSet());
         var found = new EnumMap<VolumeRestoreMessage, SortedSet<String>>(VolumeRestoreMessage.class);
         for (Part part : parts) {
             List<Part> apart = part.relatedAmong(primaries).stream()
@@ -143,7 +148,8 @@ public final class UnfitCopies {
                     found.computeIfAbsent(message, _ -> new TreeSet<>()).add(part.name());
             if (standbys.contains(part.pod())) {
                 // Others, such as Redis, copy all data again by themselves.
-                if (!peers.isEmpty() && withRows.contains(part.server().orElseThrow())) {
+                if (!peers.isEmpty()
+                        && part.server().filter(DatabaseServer::isProduct).isPresent()) {
                     note.accept(
                             peers.stream().allMatch(part::isOlderThan)
                                     ? VolumeRestoreMessage.STANDBY_BEHIND
@@ -157,7 +163,8 @@ public final class UnfitCopies {
             } else if (servers.stream().noneMatch(server -> server.pod().equals(part.pod()))
                     && apart.stream()
                             .anyMatch(other ->
-                                    withRows.contains(other.server().orElseThrow()) && !other.isOlderThan(part))) {
+                                    DatabaseServer.isProduct(other.server().orElseThrow())
+                                            && !other.isOlderThan(part))) {
                 note.accept(VolumeRestoreMessage.FILES_BEHIND);
             }
         }
@@ -168,9 +175,10 @@ public final class UnfitCopies {
 
     /** Whether a backup of a kind of database has a file whose name matches. */
     private static boolean has(VolumeStore store, VolumeBackup backup, DatabaseKind kind, String names) {
-        if (!backup.summary().database().equals(Optional.of(kind.title()))) {
-            return false;
-        }
+        return backup.summary().database().equals(Optional.of(kind.title())) && has(store, backup, names);
+    }
+
+    private static boolean has(VolumeStore store, VolumeBackup backup, String names) {
         try {
             StoredTree files = store.content(backup).files();
             Pattern wanted = Pattern.compile(names);

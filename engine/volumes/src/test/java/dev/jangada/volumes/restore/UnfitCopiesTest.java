@@ -50,7 +50,8 @@ final class UnfitCopiesTest {
                         Optional.empty(),
                         "test"),
                 fields[0],
-                fields[0].equals("standby"));
+                fields[0].equals("standby"),
+                flags.contains("client"));
     }
 
     @ParameterizedTest
@@ -64,6 +65,7 @@ final class UnfitCopiesTest {
             db:MongoDB:1 standby:PostgreSQL:2,
             db:PostgreSQL:2 web::1,                                                   FILES_BEHIND
             db:PostgreSQL:2 web:SQLite:1:unchanged,                                   FILES_BEHIND
+            db:PostgreSQL:2 web:PostgreSQL:1:client,                                  FILES_BEHIND
             db:PostgreSQL:1 web::2,
             db:PostgreSQL:1:together web::2,                                          FILES_BEHIND
             db:PostgreSQL:2 web::1:idle,
