@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 /** Finds the PVCs of a namespace that belong together. All lists have names, sorted. */
 public final class PvcSets {
 
-    private final String namespace;
     private final List<KubeObject> pvcs;
     private final List<KubeObject> workloads;
 
@@ -27,7 +26,6 @@ public final class PvcSets {
      * @throws dev.jangada.problem.Problem if the cluster cannot be read
      */
     public PvcSets(ObjectSource cluster, String namespace) {
-        this.namespace = namespace;
         this.workloads = PodTemplates.WORKLOADS.stream()
                 .flatMap(kind -> TargetObjects.list(cluster, kind, namespace, _ -> true).stream())
                 .toList();
