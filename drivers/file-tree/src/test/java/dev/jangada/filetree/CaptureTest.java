@@ -18,10 +18,8 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +119,6 @@ final class CaptureTest {
             ByteBuffer page =
                     channel.map(FileChannel.MapMode.READ_WRITE, 0, 4096, arena).asByteBuffer();
             page.put((byte) 1);
-            FileTime modified = Files.getLastModifiedTime(Path.of(source, name));
             FakeEventfulHost host = readsByName ? eventful() : eventful().withoutNoSymFollow(lab);
             host.on("read", 0, isWritten ? 9 : 0, () -> page.put((byte) 2));
 
@@ -129,11 +126,9 @@ final class CaptureTest {
                             Transfer.DEFAULT, capture -> capture.directory(host.at(source), "data", Optional.empty()))
                     .result();
 
-            assertThat(tree.rewritten()).isEqualTo(isRewritten ? PathSample.NONE.plus(name) : PathSample.NONE);
-            // If another process syncs the file system, the next write sets the times, and the listing shows that.
-            if (isRewritten || Files.getLastModifiedTime(Path.of(source, name)).equals(modified)) {
-                assertThat(tree.changed()).isEqualTo(tree.rewritten());
-            }
+            assertThat(tree.rewritten())
+                    .isEqualTo(tree.changed())
+                    .isEqualTo(isRewritten ? PathSample.NONE.plus(name) : PathSample.NONE);
         }
     }
 
