@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -13,12 +14,16 @@ import java.util.stream.Stream;
 public final class KernelHost implements LabHost {
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(10);
 
+    /** Hosts take the processors in turn. Those of two clusters have the same numbers. */
+    private static final AtomicInteger TURNS = new AtomicInteger();
+
     private final Path cluster;
     private final String name;
     private final HostNetwork network;
     private final String address;
     private final List<String> ssh;
     private final boolean detached;
+    private final int turn = TURNS.getAndIncrement();
     private Part part;
 
     /**
@@ -52,7 +57,8 @@ public final class KernelHost implements LabHost {
         var words = new ArrayList<>(network.connect(address));
         words.addAll(List.of("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"));
         words.addAll(List.of("sh", "-c", Part.script("own.sh") + Part.script("kernel.sh"), "kernel"));
-        words.addAll(List.of(cluster.resolve(name).toString(), address.replaceFirst(".*\\.", "")));
+        words.addAll(
+                List.of(cluster.resolve(name).toString(), address.replaceFirst(".*\\.", ""), Integer.toString(turn)));
         return Part.run(cluster, name, words, detached);
     }
 

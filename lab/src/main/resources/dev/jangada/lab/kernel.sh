@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Runs the kernel of a KernelHost, in namespaces of its own, in which host0 leads to the other hosts. Arguments: FOLDER LAST-BYTE-OF-ITS-ADDRESS
+# Runs the kernel of a KernelHost, in namespaces of its own, in which host0 leads to the other hosts. Arguments: FOLDER LAST-BYTE-OF-ITS-ADDRESS TURN
 set -eu
 folder=$1 number=$2 base=$1/root
 ip address flush dev host0
@@ -12,7 +12,7 @@ export TMPDIR="$folder/memory"
 mkdir -p "$TMPDIR"
 mount -t tmpfs tmpfs "$TMPDIR"
 # Each system call of the host switches between two processes of the machine, which is much quicker on one processor.
-processor=$(awk -v number="$number" '/^Cpus_allowed_list/ { count = split($2, ends, /[-,]/); print ends[number % count + 1] }' /proc/self/status)
+processor=$(awk -v turn="$3" '/^Cpus_allowed_list/ { count = split($2, ends, /[-,]/); print ends[turn % count + 1] }' /proc/self/status)
 # The kernel signals its whole process group when it halts, and wants a pipe for its console.
 taskset -c "$processor" setsid "$base/usr/bin/linux.uml" \
   mem=2G "uml_dir=$TMPDIR" "ubd0=$folder/disk.img" root=/dev/ubda rootfstype=ext4 rw "hostfs=${folder%/*}/shared" \
