@@ -36,6 +36,9 @@ final class KernelNodeFiles {
                 """);
         files.file("/etc/containerd/config.toml", 0644, Owner.ROOT, """
                 version = 3
+                # Each second, that takes a fifth of the processor.
+                [plugins."io.containerd.cri.v1.runtime"]
+                  stats_collect_period = "1h"
                 [plugins."io.containerd.cri.v1.runtime".cni]
                   use_internal_loopback = true
                 [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]

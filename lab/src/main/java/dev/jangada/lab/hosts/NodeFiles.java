@@ -149,6 +149,7 @@ final class NodeFiles {
                 [plugins]
                   [plugins."io.containerd.cri.v1.runtime"]
                     max_container_log_line_size = 16384
+                    stats_collect_period = "1h"
                     disable_apparmor = true
                     restrict_oom_score_adj = true
                     tolerate_missing_hugetlb_controller = true
