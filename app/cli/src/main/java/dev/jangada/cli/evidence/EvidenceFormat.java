@@ -71,7 +71,7 @@ public final class EvidenceFormat {
                 Terminal.printable(workload.name()),
                 terminal.text(workload.state().title()),
                 start.map(known -> TimeFormat.text(known.time())).orElse("-"),
-                start.map(known -> took(terminal, known.restore())).orElse("-"),
+                workload.restore().map(time -> took(terminal, time)).orElse("-"),
                 start.stream()
                         .flatMapToLong(known -> known.rows().stream())
                         .mapToObj(Long::toString)

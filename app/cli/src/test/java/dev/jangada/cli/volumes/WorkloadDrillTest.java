@@ -1,12 +1,15 @@
 package dev.jangada.cli.volumes;
 
+import static dev.jangada.cli.volumes.DrillOutcomes.outcomes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.FakeReceiver;
 import dev.jangada.lab.LabException;
@@ -23,10 +26,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -60,6 +65,9 @@ final class WorkloadDrillTest {
 
     private static final String SHOP = "shop";
     private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
+
+    private static final String EXITS_ON_ITS_DATA =
+            "[ ! -e /data/file ] || { echo FATAL: password=marked; exit 0; }; touch /data/file";
 
     private VolumeLab lab;
     private ImageRegistry registry;
@@ -181,23 +189,7 @@ final class WorkloadDrillTest {
     }
 
     private JsonNode lastDrill() {
-        return BackupFixture.json(backups.must("backup", "evidence", "--drill=latest", "--output=json"));
-    }
-
-    /** The state of each workload, and the codes of the statements about it. */
-    private static Map<String, String> outcomes(JsonNode drill) {
-        return drill.path("workloads")
-                .valueStream()
-                .collect(Collectors.toMap(
-                        workload -> workload.path("name").asText(),
-                        workload -> drill.path("checks")
-                                .valueStream()
-                                .filter(check -> check.path("message")
-                                        .asText()
-                                        .startsWith(workload.path("name").asText() + ":"))
-                                .map(check -> " " + check.path("code").asText())
-                                .collect(Collectors.joining(
-                                        "", workload.path("state").asText() + ":", ""))));
+        return DrillOutcomes.lastDrill(backups);
     }
 
     @Test
@@ -247,7 +239,7 @@ final class WorkloadDrillTest {
                         "shop/notes-1.statefulset",
                         "passed: files-started",
                         "shop/agent.statefulset",
-                        "not-checked: cannot-be-isolated"));
+                        "restored: files-restored cannot-be-isolated"));
         long transfers =
                 Long.parseLong(lab.exec(SHOP, "mariadb-0", "bank check").strip().replaceFirst(".* ", ""));
         assertThat(report)
@@ -263,12 +255,13 @@ final class WorkloadDrillTest {
                         "SQLite side.db has 2 rows",
                         "did not come from a registry: lab.test/databases:1",
                         "a Pod with hostNetwork cannot be isolated");
-        assertThat(night.out() + night.err()).contains("reached: [], token: [], projected: [" + Bank.PASSWORD + "]");
+        assertThat(night.out() + night.err())
+                .contains("reached: [], token: [], projected: [***]")
+                .doesNotContain(Bank.PASSWORD);
         assertThat(lab.exec("mail", "mail", "sort -u /tmp/log").lines())
                 .containsExactly("HELO " + address(SHOP, "wiki-0"));
         assertThat(listed).containsExactly(SHOP);
-        assertThat(receiver.requests())
-                .anyMatch(request -> request.body().contains("workloads starts: shop/agent.statefulset."));
+        assertThat(receiver.requests()).noneMatch(request -> request.body().contains("shop/agent"));
         assertThat(run("status").out()).containsPattern("shop/db.statefulset +passed +20.* 5000");
         assertThat(run("backup", "evidence").out()).containsPattern("shop/wiki.statefulset +passed +20.* 1234");
         try (Stream<Path> files = Files.walk(backups.folder())) {
@@ -287,10 +280,11 @@ final class WorkloadDrillTest {
                 "faults",
                 postgres("local-path") + "---\n"
                         + podWithVolume("empty", VolumeLab.SHELL_IMAGE, "true")
+                        + podWithVolume("talks", VolumeLab.SHELL_IMAGE, EXITS_ON_ITS_DATA)
                         + podWithVolume(
-                                "talks",
+                                "queue",
                                 VolumeLab.SHELL_IMAGE,
-                                "[ ! -e /data/file ] || { echo FATAL: password=marked; exit 1; }; touch /data/file")
+                                "touch /data/cluster_nodes.config; " + EXITS_ON_ITS_DATA)
                         + podWithVolume("zeros", "lab.test/databases:1", "head -c 8192 /dev/zero >/data/app.db")
                         + podWithVolume("gone", "localhost:5000/files:1", "touch /data/file"));
         lab.apply(
@@ -299,7 +293,8 @@ final class WorkloadDrillTest {
                         .replace(
                                 "          imagePullPolicy",
                                 "          env: [{name: PGDATA, value: /tmp/pgdata}]\n          imagePullPolicy"));
-        Stream.of("empty", "gone", "talks", "zeros", Postgres.POD).forEach(pod -> lab.awaitReady("faults", pod));
+        Stream.of("empty", "gone", "talks", "queue", "zeros", Postgres.POD)
+                .forEach(pod -> lab.awaitReady("faults", pod));
         lab.awaitReady("elsewhere", Postgres.POD);
         // A directory that the server no longer uses.
         lab.exec(
@@ -318,13 +313,16 @@ final class WorkloadDrillTest {
         lab.kubectl("annotate", "pod", Postgres.POD, "-n", SHOP, "jangada.dev/drill-");
         lab.kubectl("annotate", "pvc", "data-" + Postgres.POD, "-n", SHOP, "jangada.dev/drill=false");
 
-        assertThat(run("schedule", "run").code()).isEqualTo(3);
+        CliResult night = run("schedule", "run");
 
+        assertThat(night.code()).isEqualTo(3);
+        assertThat(night.out() + night.err()).contains("FATAL: password=***").doesNotContain("password=marked");
         run("backup", "evidence", "--drill=latest");
         assertThat(outcomes(lastDrill()))
                 .containsEntry("faults/db.statefulset", "failed: database-damaged")
                 .containsEntry("faults/empty.pod", "failed: backup-is-empty")
-                .containsEntry("faults/talks.pod", "failed: container-exited")
+                .containsEntry("faults/talks.pod", "restored: files-restored container-exited")
+                .containsEntry("faults/queue.pod", "not-checked: files-restored container-exited")
                 .containsEntry("faults/zeros.pod", "failed: database-damaged")
                 .containsEntry("faults/gone.pod", "failed: image-not-pulled")
                 .containsEntry("elsewhere/db.statefulset", "failed: other-database")
@@ -333,7 +331,9 @@ final class WorkloadDrillTest {
         assertThat(receiver.requests().stream().map(FakeReceiver.Request::body))
                 .anyMatch(body -> Stream.of("drill-failed", "faults/db", "faults/empty", "faults/gone")
                         .allMatch(body::contains));
-        assertThat(lastDrill().toString()).doesNotContain("password=marked");
+        assertThat(receiver.requests())
+                .anyMatch(request -> request.body().contains("workloads starts: faults/queue.pod."));
+        assertThat(lastDrill().toString()).doesNotContain("password=");
         assertThat(receiver.requests()).noneMatch(request -> request.body().contains("drill-jangada"));
         assertThat(run("backup", "drill", "--workloads=none").code()).isZero();
         assertThat(run("status").out())
@@ -456,6 +456,69 @@ final class WorkloadDrillTest {
     }
 
     @Test
+    @Order(5)
+    void disturbancesFailNothingAndASpecThatNoLongerStartsFailsTheSecondTime() {
+        lab.apply("rough", "{apiVersion: v1, kind: Secret, metadata: {name: pull}, stringData: {key: value}}");
+        // With a check of the user, the server starts with its own command. Its copy ends the connections of the
+        // drill's check.
+        String killer =
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name IN ($$$$jangada$$$$, $$$$pg_amcheck$$$$)"
+                        + " AND query ~ $$$$amcheck|verify_heapam|count$$$$ \\watch 0.01";
+        lab.apply(
+                "rough",
+                postgres("local-path")
+                                .replace(
+                                        "          imagePullPolicy",
+                                        "          command: [sh, -c, 'if [ -e $PGDATA ]; then while sleep 0.1; do echo \"$0\" | psql >/dev/null 2>&1; done & fi; exec start-postgres', '%s']\n          imagePullPolicy"
+                                                .formatted(killer))
+                        + "---\n"
+                        + podWithVolume(
+                                        "app",
+                                        VolumeLab.SHELL_IMAGE,
+                                        "[ ! -e /data/broken ] || exit 1; touch /data/file")
+                                .replace("  volumes:", "  imagePullSecrets: [{name: pull}]\n  volumes:"));
+        Stream.of("app", Postgres.POD).forEach(pod -> lab.awaitReady("rough", pod));
+        new Postgres(lab, "rough").query("CREATE TABLE orders AS SELECT generate_series(1, 1000000)");
+        lab.kubectl("annotate", "pod", Postgres.POD, "-n", "rough", "jangada.dev/drill-check=true");
+        trial.succeeds("backup", "create", "--volumes");
+
+        var copied = ConcurrentHashMap.<String>newKeySet();
+        try (var _ = Background.start(() -> copyIntoEachDrill("pull", copied))) {
+            assertThat(run("backup", "drill", "--workloads=rough").code()).isZero();
+        }
+        assertThat(copied).as("before the drill did").hasSize(2);
+        assertThat(outcomes(lastDrill()))
+                .containsEntry("rough/db.statefulset", "started: rows-not-checked files-started")
+                .containsEntry("rough/app.pod", "passed: files-started");
+
+        lab.exec("rough", "app", "touch /data/broken");
+        trial.succeeds("backup", "create", "--volumes");
+        assertThat(run("backup", "drill", "--workloads=rough/app").code())
+                .as("it was named")
+                .isEqualTo(1);
+        assertThat(outcomes(lastDrill())).containsEntry("rough/app.pod", "restored: files-restored container-exited");
+        assertThat(run("backup", "drill", "--workloads=rough/app").code()).isEqualTo(4);
+        assertThat(outcomes(lastDrill())).containsEntry("rough/app.pod", "failed: files-restored container-exited");
+        lab.deleteNamespace("rough");
+    }
+
+    /** Stands in for a controller that puts a Secret into every new namespace. */
+    private boolean copyIntoEachDrill(String secret, Set<String> copied) {
+        var seen = new HashSet<String>();
+        while (true) {
+            lab.cluster().api().get("/api/v1/namespaces").findValuesAsText("name").stream()
+                    .filter(name -> name.startsWith("drill-") && seen.add(name))
+                    .forEach(name -> {
+                        ObjectNode copy = Json.object();
+                        copy.putObject("metadata").put("name", secret);
+                        var _ = lab.cluster().api().post("/api/v1/namespaces/" + name + "/secrets", copy);
+                        copied.add(name);
+                    });
+            Backoff.sleep(Duration.ofMillis(10));
+        }
+    }
+
+    @Test
     @Order(6)
     void aWorkloadWithoutSpaceOrAdmissionIsNotChecked() {
         lab.apply(
@@ -492,12 +555,20 @@ final class WorkloadDrillTest {
 
     @Test
     @Order(5)
-    void aSecondServerOfTheSameKindInAPodIsNotCalledChecked() {
+    void aSecondServerOfTheSameKindInAPodIsCheckedOnlyIfItStartsByItself() {
         Bank.createTwoServers(lab, "two");
         String fill =
                 "MYSQL_PWD=$(cat /tmp/password) mariadb -u root -e 'CREATE DATABASE shop; CREATE TABLE shop.orders AS SELECT 1 AS id'";
         Stream.of("a", "b")
                 .forEach(container -> lab.kubectl("exec", "two", "-n", "two", "-c", container, "--", "sh", "-c", fill));
+        run("backup", "create", "--volumes");
+        run("backup", "drill", "--workloads=two");
+        assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "passed: files-started");
+        assertThat(lastDrill().at("/workloads/0/rows").asInt())
+                .as("each has started by itself")
+                .isEqualTo(2);
+
+        lab.kubectl("annotate", "pod", "two", "-n", "two", "jangada.dev/drill-check=true");
         run("backup", "create", "--volumes");
         run("backup", "drill", "--workloads=two");
         assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: further-server files-started");

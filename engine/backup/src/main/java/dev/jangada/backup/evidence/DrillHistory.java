@@ -122,7 +122,7 @@ public record DrillHistory(List<EvidenceEntry> drills) {
                 .map(DrilledWorkload::name);
     }
 
-    /** Whether a workload has started or gone since its failure, by the time of a drill. Workloads take turns, so any drill can show that. */
+    /** Whether a workload has had another result since its failure, by the time of a drill. Workloads take turns, so any drill can show that. */
     private boolean hasEnded(EvidenceEntry failure, String workload, EvidenceEntry until) {
         Comparator<EvidenceEntry> order = Comparator.comparing(
                         (EvidenceEntry drill) -> drill.about().time())
@@ -131,7 +131,8 @@ public record DrillHistory(List<EvidenceEntry> drills) {
                 .filter(drill -> order.compare(drill, failure) > 0 && order.compare(drill, until) <= 0)
                 .flatMap(drill -> drill.workloads().stream())
                 .anyMatch(result -> result.name().equals(workload)
-                        && (result.hasStarted() || result.state() == DrilledWorkload.State.GONE));
+                        && result.state() != DrilledWorkload.State.FAILED
+                        && result.state() != DrilledWorkload.State.NOT_CHECKED);
     }
 
     /** The workloads that drills still take, with failures first, and then by name. */

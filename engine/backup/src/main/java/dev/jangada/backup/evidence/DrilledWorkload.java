@@ -12,19 +12,26 @@ import java.util.stream.Stream;
  * What one drill found out about the data of a workload. It is also a tag of the drill's snapshot, so that lists need no report.
  *
  * @param name {@code NAMESPACE/NAME.KIND}
- * @param restore how long it took to get volumes and write the data; empty if the data has not started
+ * @param restore how long it took to get volumes and write the data, if the drill has come to a result with it
  * @param rows the rows in its databases, if they were counted
+ * @param spec a fingerprint of its Pod and its configuration; empty if the drill has none
+ * @param hasMissed whether it has not started, although it has with the same spec before
  */
-public record DrilledWorkload(String name, State state, Optional<Duration> restore, OptionalLong rows) {
+public record DrilledWorkload(
+        String name, State state, Optional<Duration> restore, OptionalLong rows, String spec, boolean hasMissed) {
 
     private static final String TAG = "workload=";
     private static final Pattern VALUE = Pattern.compile(TAG + "(\\S+);([a-z-]+);(\\d{0,18});(\\d{0,18})(;.*)?");
+    private static final String SPEC = "spec=";
+    private static final String MISSED = "missed";
 
     /** The result for a workload. */
     public enum State {
         PASSED("passed", EvidenceMessage.WORKLOAD_PASSED),
         /** Its data has started, but is a live copy, or was not checked. */
         STARTED("started", EvidenceMessage.WORKLOAD_STARTED),
+        /** Its files were restored and verified, but its application does not start in a drill. */
+        RESTORED("restored", EvidenceMessage.WORKLOAD_RESTORED),
         FAILED("failed", EvidenceMessage.WORKLOAD_FAILED),
         NOT_CHECKED("not-checked", EvidenceMessage.WORKLOAD_NOT_CHECKED),
         /** An earlier drill had it, but the backup no longer has it, or it is exempt now. */
@@ -43,20 +50,25 @@ public record DrilledWorkload(String name, State state, Optional<Duration> resto
             return code;
         }
 
+        /** Whether the data has started, and no check has failed. */
+        public boolean hasStarted() {
+            return this == PASSED || this == STARTED;
+        }
+
         /** The word for people. */
         public LocalizedMessage title() {
             return LocalizedMessage.of(title);
         }
     }
 
+    /** A result without a spec. */
+    public DrilledWorkload(String name, State state, Optional<Duration> restore, OptionalLong rows) {
+        this(name, state, restore, rows, "", false);
+    }
+
     /** A workload that is no longer drilled. */
     public static DrilledWorkload gone(String name) {
         return new DrilledWorkload(name, State.GONE, Optional.empty(), OptionalLong.empty());
-    }
-
-    /** Whether its data has started, and no check has failed. */
-    public boolean hasStarted() {
-        return state == State.PASSED || state == State.STARTED;
     }
 
     String tag() {
@@ -66,7 +78,9 @@ public record DrilledWorkload(String name, State state, Optional<Duration> resto
                         name,
                         state.code,
                         restore.map(time -> Long.toString(time.toMillis())).orElse(""),
-                        rows.isPresent() ? Long.toString(rows.getAsLong()) : "");
+                        rows.isPresent() ? Long.toString(rows.getAsLong()) : "")
+                + (spec.isEmpty() ? "" : ";" + SPEC + spec)
+                + (hasMissed ? ";" + MISSED : "");
     }
 
     /** Empty for other tags. A state of a later release reads as not checked. */
@@ -82,7 +96,17 @@ public record DrilledWorkload(String name, State state, Optional<Duration> resto
                         number(fields.group(3)).stream()
                                 .mapToObj(Duration::ofMillis)
                                 .findFirst(),
-                        number(fields.group(4))));
+                        number(fields.group(4)),
+                        further(fields)
+                                .filter(field -> field.startsWith(SPEC))
+                                .map(field -> field.substring(SPEC.length()))
+                                .findFirst()
+                                .orElse(""),
+                        further(fields).anyMatch(MISSED::equals)));
+    }
+
+    private static Stream<String> further(Matcher fields) {
+        return Stream.ofNullable(fields.group(5)).flatMap(rest -> Stream.of(rest.split(";", -1)));
     }
 
     private static OptionalLong number(String text) {

@@ -17,17 +17,25 @@ import java.util.stream.Stream;
 /**
  * What all drills say about a workload.
  *
- * @param state the last result. A failure lasts until the data has started again
+ * @param state the last result. A failure lasts until a drill comes to another result
  * @param tried when the last drill that took it began
  * @param lastStart the last time that its data started
+ * @param restore how long the last restore of its data took
+ * @param hasMissed whether the spec of its last start has not started in a drill since
  */
-public record WorkloadRecord(String name, DrilledWorkload.State state, Instant tried, Optional<Start> lastStart) {
+public record WorkloadRecord(
+        String name,
+        DrilledWorkload.State state,
+        Instant tried,
+        Optional<Start> lastStart,
+        Optional<Duration> restore,
+        boolean hasMissed) {
 
     /** Longer than a month, so that a monthly drill finds a failure while the backup of the drill before it still exists. */
     private static final Duration KEEP_LAST_START = Duration.ofDays(45);
 
     /** A drill in which the data of a backup started. */
-    public record Start(Instant time, Evidence.Subject backup, Duration restore, OptionalLong rows) {}
+    public record Start(Instant time, Evidence.Subject backup, OptionalLong rows, String spec) {}
 
     /**
      * All workloads that drills have taken, with failures first, and then by name.
@@ -58,15 +66,27 @@ public record WorkloadRecord(String name, DrilledWorkload.State state, Instant t
                 result.name(),
                 result.state(),
                 drill.begun(),
+                Optional.of(new Start(drill.begun(), drill.about(), result.rows(), result.spec()))
+                        .filter(_ -> result.state().hasStarted()),
                 result.restore()
-                        .filter(_ -> result.hasStarted())
-                        .map(took -> new Start(drill.begun(), drill.about(), took, result.rows())));
+                        .filter(_ -> result.state().hasStarted() || result.state() == DrilledWorkload.State.RESTORED),
+                result.hasMissed());
     }
 
     private WorkloadRecord followedBy(WorkloadRecord next) {
         boolean staysFailed = hasFailed() && next.state == DrilledWorkload.State.NOT_CHECKED;
         return new WorkloadRecord(
-                name, staysFailed ? state : next.state, next.tried, next.lastStart.or(() -> lastStart));
+                name,
+                staysFailed ? state : next.state,
+                next.tried,
+                next.lastStart.or(() -> lastStart),
+                next.restore.or(() -> restore),
+                next.hasMissed || (hasMissed && next.state == DrilledWorkload.State.NOT_CHECKED));
+    }
+
+    /** Whether it has failed, or its next drill decides about that. */
+    public boolean isInDoubt() {
+        return hasFailed() || hasMissed;
     }
 
     public boolean hasFailed() {
@@ -100,9 +120,10 @@ public record WorkloadRecord(String name, DrilledWorkload.State state, Instant t
         ObjectNode json =
                 Json.object().put("name", name).put("state", state.code()).put("lastTried", tried.toString());
         lastStart.ifPresent(start -> {
-            json.put("lastStarted", start.time.toString()).put("restoreSeconds", start.restore.toMillis() / 1000.0);
+            json.put("lastStarted", start.time.toString());
             start.rows.ifPresent(rows -> json.put("rows", rows));
         });
+        restore.ifPresent(took -> json.put("restoreSeconds", took.toMillis() / 1000.0));
         return json;
     }
 }

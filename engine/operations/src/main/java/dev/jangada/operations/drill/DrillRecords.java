@@ -44,7 +44,7 @@ final class DrillRecords {
                 .filter(workload -> workload.state() != DrilledWorkload.State.GONE)
                 .forEach(workload -> {
                     numbers.merge("workloads", 1L, Long::sum);
-                    numbers.merge("workloadsStarted", workload.hasStarted() ? 1L : 0L, Long::sum);
+                    numbers.merge("workloadsStarted", workload.state().hasStarted() ? 1L : 0L, Long::sum);
                 });
         return new DrillRecord(
                 report.source(),

@@ -3,6 +3,7 @@ package dev.jangada.operations.drill;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.evidence.DrillHistory;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
@@ -62,8 +63,16 @@ public final class DrillSchedule {
                 .filter(failure -> startsWorkloads
                         || DrillHistory.failedWorkloads(failure).findAny().isEmpty())
                 .isPresent();
+        // A workload that has missed its start either fails in its next drill or starts again, and that should not take
+        // a week.
+        boolean decidesMiss = startsWorkloads
+                && history.last().stream()
+                        .flatMap(drill -> drill.workloads().stream())
+                        .anyMatch(DrilledWorkload::hasMissed);
         return Collections.max(List.of(
-                now, after(history.last(), retry, now), clearsFailure ? now : after(history.lastPassed(), every, now)));
+                now,
+                after(history.last(), retry, now),
+                clearsFailure || decidesMiss ? now : after(history.lastPassed(), every, now)));
     }
 
     /** What the drills so far say about each workload. */
@@ -85,7 +94,8 @@ public final class DrillSchedule {
         // An older backup that keeps the drill from running must not be tried again and again.
         if (history.passedInARow() < DRILLS_BETWEEN_OLDER
                 || history.notRun().isPresent()
-                || history.failed().isPresent()) {
+                || history.failed().isPresent()
+                || history.workloads().stream().anyMatch(WorkloadRecord::hasMissed)) {
             return StoredBackup.LATEST;
         }
         Instant passed = history.newestPassedBackup().orElseThrow();

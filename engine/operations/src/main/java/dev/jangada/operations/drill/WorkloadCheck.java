@@ -162,22 +162,22 @@ final class WorkloadCheck {
         chosen.stream()
                 .map(StoredWorkload::name)
                 .filter(options.workloads()::insistsOn)
-                .filter(name -> drilled.stream()
-                        .noneMatch(
-                                each -> each.name().equals(name) && each.state() != DrilledWorkload.State.NOT_CHECKED))
+                .filter(name -> drilled.stream().noneMatch(each -> each.name().equals(name) && hasResult(each)))
                 .findFirst()
                 .ifPresent(name -> {
                     throw new Problem(ExitCode.FAILED, DrillOperationMessage.NAMED_WORKLOAD_NOT_CHECKED, name);
                 });
     }
 
+    private static boolean hasResult(DrilledWorkload workload) {
+        return workload.state() == DrilledWorkload.State.RESTORED
+                ? !workload.hasMissed()
+                : workload.state() != DrilledWorkload.State.NOT_CHECKED;
+    }
+
     private void takeTurns(WorkloadDrill drill, List<StoredWorkload> chosen, List<WorkloadRecord> history) {
-        Map<String, Long> rows = history.stream()
-                .collect(Collectors.toMap(
-                        WorkloadRecord::name,
-                        record -> record.lastStart()
-                                .map(start -> start.rows().orElse(0))
-                                .orElse(0L)));
+        Map<String, WorkloadRecord> earlier =
+                history.stream().collect(Collectors.toMap(WorkloadRecord::name, record -> record));
         long begun = System.nanoTime();
         int done = 0;
         for (StoredWorkload workload : chosen) {
@@ -186,7 +186,7 @@ final class WorkloadCheck {
                 break;
             }
             listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.STARTING_WORKLOAD, workload.name()));
-            WorkloadDrill.Result result = drill.run(workload, rows.getOrDefault(workload.name(), 0L), left);
+            WorkloadDrill.Result result = drill.run(workload, Optional.ofNullable(earlier.get(workload.name())), left);
             // It had only the rest of the time, so it keeps its turn and comes first in the next drill.
             if (result.isOutOfTime() && done > 0 && result.workload().state() == DrilledWorkload.State.NOT_CHECKED) {
                 break;

@@ -86,13 +86,13 @@ public record WorkloadChoice(List<Glob> names) {
 
     /**
      * The chosen ones among the workloads of a backup, in the order of their turns: those that have waited longest come first, and alternate
-     * with those that have failed, so that neither group keeps the other from being drilled.
+     * with those that have failed or may have, so that neither group keeps the other from being drilled.
      */
     List<String> inTurn(List<String> all, List<WorkloadRecord> history) {
         Map<String, Instant> tried =
                 history.stream().collect(Collectors.toMap(WorkloadRecord::name, WorkloadRecord::tried));
         Set<String> failed = history.stream()
-                .filter(WorkloadRecord::hasFailed)
+                .filter(WorkloadRecord::isInDoubt)
                 .map(WorkloadRecord::name)
                 .collect(Collectors.toSet());
         var counts = new HashMap<Boolean, Integer>();

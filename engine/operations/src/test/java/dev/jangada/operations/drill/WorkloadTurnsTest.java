@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,11 +72,64 @@ class WorkloadTurnsTest {
                             ALL.getFirst(),
                             State.FAILED,
                             day(5),
-                            Optional.of(new WorkloadRecord.Start(
-                                    day(1), Evidence.Subject.of(old), Duration.ofSeconds(1), OptionalLong.of(7)))));
+                            Optional.of(
+                                    new WorkloadRecord.Start(day(1), Evidence.Subject.of(old), OptionalLong.of(7), "")),
+                            Optional.of(Duration.ofSeconds(1)),
+                            false));
 
             assertThat(drill(stored, newer, 6, Map.of(0, State.STARTED)).failed())
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void restoredFilesEndAFailureAndKeepTheirTime(@TempDir Path directory) {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            Backup backup = stored.backUp(day(0));
+            var _ = drill(stored, backup, 1, Map.of(1, State.FAILED));
+
+            DrillHistory history = drill(stored, backup, 2, Map.of(1, State.RESTORED));
+
+            assertThat(history.failed()).isEmpty();
+            assertThat(history.workloads())
+                    .containsExactly(new WorkloadRecord(
+                            ALL.get(1),
+                            State.RESTORED,
+                            day(2),
+                            Optional.empty(),
+                            Optional.of(Duration.ofSeconds(2)),
+                            false));
+        }
+    }
+
+    @Test
+    void aMissedStartIsRememberedAndDecidedOnTheNextDay(@TempDir Path directory) {
+        try (StoredBackups stored = StoredBackups.in(directory)) {
+            Backup backup = stored.backUp(day(0));
+            BiFunction<Integer, State, DrillSchedule> after = (day, state) -> {
+                var result = new DrilledWorkload(
+                        ALL.get(1),
+                        state,
+                        Optional.of(Duration.ZERO),
+                        OptionalLong.empty(),
+                        "0a1b",
+                        state == State.RESTORED);
+                EvidenceEntry entry = StoredDrills.add(stored.repository(), backup, day(day), List.of(result));
+                assertThat(entry.workloads()).containsExactly(result);
+                return new DrillSchedule(stored.repository(), StoredBackups.CLUSTER);
+            };
+            Duration week = Duration.ofDays(7);
+
+            assertThat(after.apply(1, State.PASSED).dueAt(week, false, true, day(2)))
+                    .isAfter(day(7));
+            DrillSchedule missed = after.apply(8, State.RESTORED);
+            assertThat(missed.dueAt(week, false, true, day(9))).isEqualTo(day(9));
+            assertThat(WorkloadChoice.ALL.inTurn(ALL, missed.workloads())).startsWith(ALL.get(1));
+            assertThat(after.apply(9, State.NOT_CHECKED).workloads())
+                    .singleElement()
+                    .matches(record -> record.hasMissed()
+                            && record.lastStart().orElseThrow().spec().equals("0a1b"));
+            assertThat(after.apply(10, State.PASSED).workloads()).noneMatch(WorkloadRecord::hasMissed);
         }
     }
 
@@ -105,7 +159,10 @@ class WorkloadTurnsTest {
         assertThat(WorkloadChoice.parse(List.of("a")).insistsOn("a/db.statefulset"))
                 .isFalse();
         WorkloadChoice.parse(List.of("a/gone"))
-                .requireKnown(ALL, List.of(new WorkloadRecord("a/gone.pod", State.FAILED, START, Optional.empty())));
+                .requireKnown(
+                        ALL,
+                        List.of(new WorkloadRecord(
+                                "a/gone.pod", State.FAILED, START, Optional.empty(), Optional.empty(), false)));
         assertThatThrownBy(() -> WorkloadChoice.parse(List.of("a/d")).requireKnown(ALL, List.of()))
                 .isInstanceOfSatisfying(
                         Problem.class,

@@ -23,4 +23,9 @@ public record DatabaseScript(String name) {
         return Stream.concat(Stream.of("sh", "-c", text.replaceAll("(?m)^ *#.*\n", ""), name), Stream.of(arguments))
                 .toList();
     }
+
+    /** The command line for the action {@code drill}. */
+    public List<String> drill(List<String> arguments) {
+        return command(Stream.concat(Stream.of("drill"), arguments.stream()).toArray(String[]::new));
+    }
 }

@@ -2,16 +2,16 @@ package dev.jangada.volumes.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseKind;
-import dev.jangada.filetree.StoredTree;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.Pods;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A database that Jangada can back up, load and check with the programs in its container. */
-public sealed interface DatabaseServer extends Database permits Postgresql, DumpedServer {
+public sealed interface DatabaseServer extends CheckedServer permits Postgresql, DumpedServer {
 
     static Stream<DatabaseServer> all() {
         return Stream.of(DatabaseKind.values())
@@ -39,17 +39,28 @@ public sealed interface DatabaseServer extends Database permits Postgresql, Dump
     }
 
     /**
-     * Has these actions: {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and {@code drill}, with the
-     * identities or else the data directories in the backup.
+     * Has these actions: {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and for drills,
+     * {@code start} and {@code drill}.
      */
     DatabaseScript script();
 
     /** The files that a data directory has. Those of {@link #kind} also match a directory that has only logs. */
     List<String> dataDirectoryFiles();
 
-    /** What tells a data directory from those of other installations; empty if the product has nothing of the kind. */
-    default String identity(StoredTree files, String directory) throws IOException {
-        return "";
+    @Override
+    default Optional<String> dataFile(Predicate<String> has) {
+        return Optional.of(dataDirectoryFiles().getFirst())
+                .filter(_ -> dataDirectoryFiles().stream().allMatch(has));
+    }
+
+    @Override
+    default List<String> startCommand(String directory) {
+        return script().command("start", directory);
+    }
+
+    @Override
+    default List<String> checkCommand(List<String> expected) {
+        return script().drill(expected);
     }
 
     /** Whether a dump that begins with this text has all databases of such a server. One of a single database needs a name that only the user knows. */

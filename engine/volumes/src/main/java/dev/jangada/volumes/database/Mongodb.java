@@ -40,6 +40,19 @@ record Mongodb() implements DumpedServer {
     }
 
     @Override
+    public List<String> filesOfRunningServer() {
+        return List.of("mongod.lock");
+    }
+
+    /** WiredTiger's words. Its advice to salvage also follows other errors. */
+    @Override
+    public String damage() {
+        return "[\\w./-]+: (potential hardware corruption, )?read checksum error[^\"\n]{0,80}"
+                + "|[\\w./-]+: handle-read: pread: failed to read \\d+ bytes at offset \\d+"
+                + "|[\\w./-]+[.]wt does not appear to be a WiredTiger file";
+    }
+
+    @Override
     public boolean canLoad(String head) {
         return head.startsWith(ARCHIVE_MAGIC);
     }

@@ -41,6 +41,19 @@ record Mysql() implements DumpedServer {
     }
 
     @Override
+    public List<String> filesOfRunningServer() {
+        return List.of("ibtmp1");
+    }
+
+    /** A finding of CHECK TABLE, the errors for a corrupt table or index, and InnoDB's reasons for an exit. */
+    @Override
+    public String damage() {
+        return "(?m)^.*\tcheck\t[eE]rror\t.*|ERROR (126|127|144|145|1034|1194|1195|1712|1877) .*"
+                + "|Database page corruption.*|Header page (consists of zero bytes|contains inconsistent data).*"
+                + "|Checksum mismatch in (datafile|the first page).*|Corrupted page.*|No valid checkpoint.*";
+    }
+
+    @Override
     public boolean canLoad(String head) {
         return isDump(head) && head.contains("\n-- Current Database: ");
     }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** PostgreSQL. Its own method is the {@link PostgresBackupMode}. */
 public record Postgresql() implements DatabaseServer {
@@ -40,6 +41,26 @@ public record Postgresql() implements DatabaseServer {
     @Override
     public List<String> dataDirectoryFiles() {
         return List.of("PG_VERSION", CONTROL_FILE);
+    }
+
+    /** A copy in backup mode may lack the first. */
+    @Override
+    public List<String> filesOfRunningServer() {
+        return List.of("postmaster.pid", "backup_label");
+    }
+
+    @Override
+    public Map<String, String> clientVariables(String sockets) {
+        return Map.of("PGHOST", sockets, "PGPORT", "5432");
+    }
+
+    /** The error codes data_corrupted, index_corrupted and undefined_file, a finding of pg_amcheck, and the reasons for an exit. */
+    @Override
+    public String damage() {
+        return "(?<=XX00[12]: ).*|(?<=58P01: )could not open file.*|heap table \".*\", block \\d+.*\n.*"
+                + "|(?<=(FATAL|PANIC):  )(could not locate .* checkpoint record|incorrect checksum in control file|invalid page in block"
+                + "|WAL (ends before|contains references to invalid pages)|could not access status of transaction|could not read file .*: read \\d+ of"
+                + "|could not open (file|directory) \"(base|global|pg_[a-z]+)[/\"].*No such file).*";
     }
 
     @Override

@@ -35,6 +35,12 @@ public record Sqlite(String file) implements Database {
         return "sqlite3 -readonly -cmd '.timeout 30000' " + MOUNT_PLACEHOLDER + safe(file) + " .dump";
     }
 
+    /** The line with which the script passes on a finding of integrity_check, and SQLite's own errors, which applications log. */
+    @Override
+    public String damage() {
+        return "(?m)(?<=^integrity_check: ).*|database disk image is malformed|file is not a database|malformed database schema";
+    }
+
     /** A name from the volume or the Pod must not become a command in advice that is copied. */
     static String safe(String path) {
         return path.matches("[\\w./@+-]*") ? path : "PATH";

@@ -2,47 +2,43 @@ package dev.jangada.volumes.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Backoff;
-import dev.jangada.files.UserText;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.filetree.DatabaseKind;
-import dev.jangada.hosts.CommandResult;
 import dev.jangada.kube.cluster.exec.Container;
-import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.kube.cluster.exec.ExecSession;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.CheckedServer;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.DatabaseMessage;
-import dev.jangada.volumes.database.DatabaseScript;
-import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.database.Refusal;
 import dev.jangada.volumes.database.Sqlite;
 import dev.jangada.volumes.exec.CommandLine;
-import dev.jangada.volumes.mount.VolumeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Waits for the application in a drill's Pod, and checks its data. Throws as {@link DrillPod} does. */
+/** Waits for the containers in a drill's Pod, and checks their data. Throws as {@link DrillPod} does. */
 final class DataCheck {
-
-    private static final String COMMAND_ANNOTATION = "jangada.dev/drill-check";
-
-    /** The container lacks a program, or the command was killed. */
-    private static final Set<Integer> NOT_EXECUTED = Set.of(126, 127, 137, 143);
 
     private static final List<String> IS_INITIALIZING = List.of("sh", "-c", "grep -qa entrypoint /proc/1/cmdline");
     private static final List<String> IS_LISTENING =
             List.of("sh", "-c", "grep -qs ' 0A ' /proc/net/tcp /proc/net/tcp6 || grep -q ' 00010000 ' /proc/net/unix");
+
+    /** Errors of a load that say nothing about the dump. */
+    private static final Pattern LOAD_DISTURBED = Pattern.compile(
+            "(?i)lost connection|gone away|terminating connection|closed the connection|connection (refused|reset|closed|to server)"
+                    + "|can't connect|server selection|out of memory|no space left| is full");
 
     /** How long a login is still tried after the probes have passed, or without probes, after the server has begun to listen. */
     private static final Duration LOGIN_PATIENCE = Duration.ofSeconds(30);
@@ -52,65 +48,89 @@ final class DataCheck {
 
     private static final Duration EXIT_PATIENCE = Duration.ofSeconds(5);
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
+    private static final int CHECK_ATTEMPTS = 3;
 
     private final PodExec exec;
+    private final DrillPlan plan;
     private final StoredWorkload workload;
     private final DrillPod pod;
     private final DrillNode node;
-    private final Duration startLimit;
+    private final Limits limits;
     private final Statements statements;
 
-    private record Output(ExecResult result, String text) {
-        int exit() {
-            return result.exit().orElse(127);
-        }
-    }
+    /**
+     * How long a start may take.
+     *
+     * @param whole with the pulling of images
+     * @param step for one init container, or for the running application
+     */
+    record Limits(Duration whole, Duration step) {}
 
-    /** @param startLimit how long the application may take to get ready */
-    DataCheck(
-            PodExec exec,
-            StoredWorkload workload,
-            DrillPod pod,
-            DrillNode node,
-            Duration startLimit,
-            Statements statements) {
+    DataCheck(PodExec exec, DrillPlan plan, DrillPod pod, DrillNode node, Limits limits, Statements statements) {
         this.exec = exec;
-        this.workload = workload;
+        this.plan = plan;
+        this.workload = plan.workload();
         this.pod = pod;
         this.node = node;
-        this.startLimit = startLimit;
+        this.limits = limits;
         this.statements = statements;
     }
 
-    /** Checks the application that has started on restored files. */
-    void ofFiles(List<StoredDatabase> databases) {
-        List<DatabaseServer> servers = DatabaseServer.all()
-                .filter(server -> databases.stream().anyMatch(database -> database.kind() == server.kind()))
+    /** Checks the restored files with whatever the plan runs. */
+    void ofFiles() {
+        if (plan.checksFirst()) {
+            plan.sqlite().forEach(this::checkSqliteFirst);
+        }
+        if (plan.runsApplication()) {
+            checkApplication();
+        }
+        plan.servers().values().forEach(database -> {
+            JsonNode container = workload.containerOf(database).orElseThrow();
+            checkServer((CheckedServer) Database.of(database.kind()), container, List.of());
+        });
+        if (!plan.checksFirst()) {
+            plan.sqlite()
+                    .forEach((container, files) -> files.forEach(database -> {
+                        if (plan.runsApplication()) {
+                            checkSqlite(container, pod.container(container), database);
+                        } else {
+                            statements.unknown(
+                                    WorkloadMessage.ROWS_NOT_CHECKED,
+                                    database.title(),
+                                    LocalizedMessage.of(WorkloadMessage.CHECK_NOT_STARTED));
+                        }
+                    }));
+        }
+        if (plan.starts()) {
+            runUserCheck();
+        }
+    }
+
+    private void checkApplication() {
+        List<CheckedServer> servers = CheckedServer.all()
+                .filter(server -> plan.databases().stream().anyMatch(database -> database.kind() == server.kind()))
                 .toList();
         if (servers.isEmpty()) {
             awaitReady();
         }
-        for (DatabaseServer server : servers) {
+        for (CheckedServer server : servers) {
             JsonNode container = workload.containerOf(server.kind());
-            List<StoredDatabase> stored = databases.stream()
+            List<StoredDatabase> stored = plan.databases().stream()
                     .filter(database -> database.kind() == server.kind())
                     .toList();
             checkServer(
                     server,
+                    container,
                     stored.stream()
                             .flatMap(database -> database.identity().isEmpty()
-                                    ? workload.pathIn(container, database.claim(), database.path()).stream()
+                                    ? workload.pathIn(container, database).stream()
                                     : Stream.of(database.identity()))
                             .toList());
             checkFurtherServers(container, stored);
         }
-        databases.stream()
-                .filter(database -> database.kind() == DatabaseKind.SQLITE)
-                .forEach(this::checkSqlite);
-        if (databases.isEmpty()) {
+        if (plan.databases().isEmpty()) {
             statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
         }
-        runUserCommand();
     }
 
     /** The containers of a Pod share their ports, so a login in another one may reach the first server again. */
@@ -121,7 +141,7 @@ final class DataCheck {
         for (StoredDatabase other : stored) {
             if (!checked.contains(other)
                     && checked.stream().noneMatch(other::isCopyOf)
-                    && workload.mainContainers().stream().anyMatch(container -> workload.mounts(container, other))) {
+                    && workload.containerOf(other).isPresent()) {
                 awaitReady();
                 statements.unknown(
                         WorkloadMessage.FURTHER_SERVER,
@@ -134,14 +154,15 @@ final class DataCheck {
 
     /** Loads a dump into the server that has started on empty volumes, and checks it. */
     void ofDump(LoadableDump dump, Consumer<Container> load) {
-        Container container = pod.databaseContainer(dump.server().kind());
+        JsonNode original = workload.containerOf(dump.server().kind());
+        Container container = pod.container(original);
         // While an entry point initializes the directory, a temporary server accepts logins.
-        Backoff.Pauses pauses = DrillPod.pauses(startLimit);
+        Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
         while (!pod.isRunning()
                 || (pauses.elapsed().compareTo(ENTRY_POINT_PATIENCE) < 0
                         && run(container, IS_INITIALIZING).exit() == 0)
                 || !acceptsDump(dump, container, pauses)) {
-            sleep(pauses, ExitCode.FAILED);
+            sleep(pauses);
         }
         try {
             load.accept(container);
@@ -151,14 +172,16 @@ final class DataCheck {
                 throw problem;
             }
             // The error may quote rows.
-            statements.print(String.valueOf(problem.localized().arguments().getLast()));
+            String error = String.valueOf(problem.localized().arguments().getLast());
+            statements.print(error);
+            boolean wasDisturbed = LOAD_DISTURBED.matcher(error).find();
             throw new Problem(
-                    ExitCode.CORRUPT,
-                    WorkloadMessage.DUMP_REFUSED,
+                    wasDisturbed ? ExitCode.FAILED : ExitCode.CORRUPT,
+                    wasDisturbed ? WorkloadMessage.LOAD_DISTURBED : WorkloadMessage.DUMP_REFUSED,
                     dump.server().product());
         }
-        checkServer(dump.server(), List.of());
-        runUserCommand();
+        checkServer(dump.server(), original, List.of());
+        runUserCheck();
     }
 
     private boolean acceptsDump(LoadableDump dump, Container container, Backoff.Pauses pauses) {
@@ -175,34 +198,34 @@ final class DataCheck {
     }
 
     private void awaitReady() {
-        Backoff.Pauses pauses = DrillPod.pauses(startLimit);
+        Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
         while (!pod.isReady(node)) {
-            sleep(pauses, pod.isRunning() ? ExitCode.CORRUPT : ExitCode.FAILED);
+            sleep(pauses);
         }
     }
 
-    private void sleep(Backoff.Pauses pauses, ExitCode ifOver) {
-        if (pauses.isOver()) {
-            throw new Problem(ifOver, WorkloadMessage.NOT_READY, startLimit);
+    private void sleep(Backoff.Pauses pauses) {
+        if (pauses.isOver() || pod.hasWaited(limits.step)) {
+            throw pod.notReady(pauses.isOver() ? limits.whole : limits.step);
         }
         pauses.sleep();
     }
 
     /** The login decides whether a database is ready, because its probe may wait for other replicas. */
-    private void checkServer(DatabaseServer server, List<String> expected) {
-        Container container = pod.databaseContainer(server.kind());
-        List<String> command = server.script()
-                .command(Stream.concat(Stream.of("drill"), expected.stream()).toArray(String[]::new));
-        Backoff.Pauses pauses = DrillPod.pauses(startLimit);
-        Duration probedAt = startLimit;
+    private void checkServer(CheckedServer server, JsonNode original, List<String> expected) {
+        Container container = pod.container(original);
+        Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
+        Duration probedAt = limits.whole;
         while (true) {
             if (pod.isRunning()) {
-                Output output = run(container, command);
-                Optional<Refusal> refusal = Refusal.of(output.result);
-                if (refusal.isEmpty() && !NOT_EXECUTED.contains(output.exit())) {
-                    judge(server.product(), output, true);
+                CheckOutput output = check(container, server.checkCommand(expected), server, server.product());
+                if (output.exit() == 0) {
+                    // The record has only the sum of all databases.
+                    long earlier = plan.databases().size() > 1 ? 0 : statements.earlierRows();
+                    output.count(server, server.product(), earlier, statements);
                     return;
                 }
+                Optional<Refusal> refusal = server.refusal(output.result());
                 if (!refusal.equals(Optional.of(Refusal.SERVER_RECOVERING))
                         && (pod.hasProbes()
                                 ? pod.isReady(node)
@@ -214,92 +237,94 @@ final class DataCheck {
                         || pauses.elapsed().compareTo(probedAt.plus(LOGIN_PATIENCE)) > 0) {
                     awaitReady();
                     statements.unknown(
-                            WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result));
+                            WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result()));
                     return;
                 }
             }
-            sleep(pauses, ExitCode.FAILED);
+            sleep(pauses);
         }
     }
 
-    private void checkSqlite(StoredDatabase database) {
-        String title = DatabaseKind.SQLITE.title() + " "
-                + CommandResult.printable(database.path().substring(1));
-        for (JsonNode container : workload.mainContainers()) {
-            Optional<String> path = workload.pathIn(container, database.claim(), database.path());
-            if (path.isPresent()) {
-                Output output = run(pod.container(container), Sqlite.DRILL_SCRIPT.command("drill", path.get()));
-                if (Refusal.of(output.result).isPresent() || NOT_EXECUTED.contains(output.exit())) {
-                    statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, title, Refusal.reason(output.result));
-                } else {
-                    judge(title, output, false);
-                }
-                return;
+    private void checkSqliteFirst(JsonNode original, List<StoredDatabase> files) {
+        Container checker = pod.container(plan.checker(original));
+        Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
+        while (!pod.isRunning(checker.name())) {
+            if (pauses.isOver()) {
+                throw pod.notReady(limits.whole);
+            }
+            pauses.sleep();
+        }
+        files.forEach(database -> checkSqlite(original, checker, database));
+        try {
+            var _ = run(checker, DrillPlan.END_CHECKER);
+        } catch (Problem problem) {
+            // The container may end before the command has reported back.
+            if (Interruption.caused(problem) || pod.isRunning(checker.name())) {
+                throw problem;
             }
         }
     }
 
-    /** The script prints the number of rows of each table on a line, and the name of the database's own check after "check". */
-    private void judge(String title, Output output, boolean needsRows) {
-        if (output.exit() == DatabaseScript.OTHER_DATABASE) {
-            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.OTHER_DATABASE, title);
+    private void checkSqlite(JsonNode original, Container container, StoredDatabase database) {
+        Database sqlite = Database.of(DatabaseKind.SQLITE);
+        CheckOutput output = check(
+                container,
+                Sqlite.DRILL_SCRIPT.command(
+                        "drill", workload.pathIn(original, database).orElseThrow()),
+                sqlite,
+                database.title());
+        if (output.exit() == 0) {
+            output.count(sqlite, database.title(), 0, statements);
+        } else {
+            statements.awaitCheck();
+            statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, database.title(), Refusal.reason(output.result()));
         }
-        if (output.exit() != 0) {
-            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.DATABASE_DAMAGED, title, output.result.errors());
-        }
-        LongSummaryStatistics tables = output.text
-                .lines()
-                .filter(line -> line.matches("\\d{1,18}"))
-                .mapToLong(Long::parseLong)
-                .summaryStatistics();
-        if (tables.getSum() == 0 && needsRows) {
-            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.NO_ROWS, title);
-        }
-        Optional<String> check = output.text
-                .lines()
-                .filter(line -> line.matches("check [\\w ]{1,40}"))
-                .map(line -> line.substring("check ".length()))
-                .findFirst();
-        statements.rows(
-                tables.getSum(),
-                LocalizedMessage.of(
-                        WorkloadMessage.ROWS,
-                        title,
-                        tables.getSum(),
-                        tables.getCount(),
-                        check.isPresent() ? 1 : 0,
-                        check.orElse("")));
     }
 
-    private void runUserCommand() {
-        String command = UserText.trimmed(VolumeApi.annotation(workload.pod(), COMMAND_ANNOTATION))
-                .replace("\r\n", "\n");
+    /** Runs the check of a database, and repeats it after an error that is neither a finding nor a refusal, such as a lost connection. */
+    private CheckOutput check(Container container, List<String> command, Database database, String title) {
+        for (int attempt = 1; ; attempt++) {
+            CheckOutput output = run(container, command);
+            Optional<Problem> finding = output.finding(database, title);
+            if (finding.isPresent()) {
+                var _ = pod.log(container);
+                throw finding.get();
+            }
+            if (output.exit() == 0 || database.refusal(output.result()).isPresent()) {
+                return output;
+            }
+            awaitExit();
+            if (attempt == CHECK_ATTEMPTS || output.result().exit().isEmpty()) {
+                return output;
+            }
+        }
+    }
+
+    private void runUserCheck() {
+        String command = workload.userCheck();
         if (command.isEmpty()) {
             return;
         }
-        Output output = run(
-                pod.container(workload.mainContainers().getFirst()),
-                CommandLine.ofHook(command).orElse(List.of("sh", "-c", command)));
-        Stream.concat(output.text.lines(), output.result.errors().lines()).forEach(statements::print);
-        if (NOT_EXECUTED.contains(output.exit())) {
-            statements.unknown(WorkloadMessage.COMMAND_NOT_RUN, COMMAND_ANNOTATION, output.exit());
+        String annotation = StoredWorkload.CHECK_ANNOTATION;
+        CheckOutput output =
+                run(pod.firstContainer(), CommandLine.ofHook(command).orElse(List.of("sh", "-c", command)));
+        Stream.concat(output.text().lines(), output.result().errors().lines()).forEach(statements::print);
+        if (!output.wasExecuted()) {
+            awaitExit();
+            statements.unknown(WorkloadMessage.COMMAND_NOT_RUN, annotation, output.exit());
         } else if (output.exit() != 0) {
-            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.COMMAND_FAILED, COMMAND_ANNOTATION, output.exit());
+            throw new Problem(ExitCode.CORRUPT, WorkloadMessage.COMMAND_FAILED, annotation, output.exit());
         } else {
-            statements.detail(LocalizedMessage.of(WorkloadMessage.COMMAND_PASSED, COMMAND_ANNOTATION));
+            statements.detail(LocalizedMessage.of(WorkloadMessage.COMMAND_PASSED, annotation));
         }
     }
 
     /** The time limit of the drill ends a command that hangs. */
-    private Output run(Container container, List<String> command) {
+    private CheckOutput run(Container container, List<String> command) {
         try (ExecSession session = exec.start(container, command, command.getFirst(), false)) {
             session.expireIn(WorkloadDrill.MAX_POD_LIFETIME);
             var text = new String(session.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
-            var output = new Output(session.await(), text);
-            if (NOT_EXECUTED.contains(output.exit())) {
-                awaitExit();
-            }
-            return output;
+            return new CheckOutput(session.await(), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (Problem problem) {
@@ -311,7 +336,8 @@ final class DataCheck {
     /** A command fails if its container has just ended, and the status of the Pod tells why only a little later. */
     private void awaitExit() {
         Backoff.Pauses pauses = DrillPod.pauses(EXIT_PATIENCE);
-        while (pod.isRunning() && !pauses.isOver()) {
+        while (!pauses.isOver()) {
+            var _ = pod.isRunning();
             pauses.sleep();
         }
     }

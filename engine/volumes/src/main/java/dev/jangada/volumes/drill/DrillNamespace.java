@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The temporary namespace with the copy of one workload. Call its methods in their order here. Closing it deletes everything. */
@@ -31,6 +30,7 @@ final class DrillNamespace implements AutoCloseable {
 
     private final WorkloadDrill.Context context;
     private final VolumeApi api;
+    private final DrillPlan plan;
     private final StoredWorkload workload;
     private final Duration limit;
     private final Statements statements;
@@ -41,24 +41,18 @@ final class DrillNamespace implements AutoCloseable {
     private @Nullable DrillPod pod;
     private @Nullable DrillNode node;
 
-    /**
-     * Creates nothing in the cluster yet.
-     *
-     * @param postgres see {@link DrillPodSpec}
-     */
-    DrillNamespace(
-            WorkloadDrill.Context context,
-            StoredWorkload workload,
-            Optional<String> postgres,
-            Duration limit,
-            Statements statements) {
+    /** Creates nothing in the cluster yet. */
+    DrillNamespace(WorkloadDrill.Context context, DrillPlan plan, Duration limit, Statements statements) {
         this.context = context;
         this.api = context.api();
-        this.workload = workload;
+        this.plan = plan;
+        this.workload = plan.workload().withPod(plan.pod());
         this.limit = limit;
         this.statements = statements;
-        this.spec =
-                new DrillPodSpec(workload, new DrillVolumes(api, context.objects()).claims(workload, name()), postgres);
+        this.spec = new DrillPodSpec(
+                workload,
+                new DrillVolumes(api, context.objects()).claims(workload, name()),
+                DrillPodSpec.domain(context.objects()));
         this.temporary = new TemporaryObjects(
                 api, context.stateFolder(), context.storage().warnings());
     }
@@ -85,14 +79,17 @@ final class DrillNamespace implements AutoCloseable {
         PodIsolation.addition(manifest, admitted).ifPresent(field -> {
             throw new Problem(ExitCode.REFUSED, WorkloadMessage.CHANGED_BY_ADMISSION, field);
         });
-        statements.hide(PodConfiguration.copy(
-                context.objects(),
-                workload.namespace(),
-                manifest,
-                api,
-                context.hasAllObjects() ? ExitCode.CORRUPT : ExitCode.FAILED));
+        statements
+                .secrets()
+                .hide(PodConfiguration.copy(
+                        context.objects(),
+                        workload.namespace(),
+                        manifest,
+                        api,
+                        context.hasAllObjects() ? ExitCode.CORRUPT : ExitCode.FAILED)
+                        .stream());
         spec.claims().values().forEach(claim -> temporary.create(VolumeApi.PVC, claim));
-        var waiting = new DrillPod(api, workload, admitted, statements::print);
+        var waiting = new DrillPod(api, workload, plan.databases(), admitted, statements);
         DrillNode found = waiting.awaitGate(context.hosts(), spec.claims().values());
         spec.claims().forEach((name, claim) -> volumes.put(name, open(waiting, found, claim, bytes)));
         pod = waiting;
@@ -136,12 +133,11 @@ final class DrillNamespace implements AutoCloseable {
                 .run(() -> volume.write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {}));
     }
 
-    /** Cuts the network of the Pod, and lets its application start. */
-    DataCheck start(Duration startLimit) {
+    /** Cuts the network of the Pod, and lets its containers start. */
+    DataCheck start(DataCheck.Limits limits) {
         statements.step(WorkloadMessage.WHILE_STARTING);
         Objects.requireNonNull(node).isolateAndStart();
-        return new DataCheck(
-                PodExec.of(api.live()), workload, Objects.requireNonNull(pod), node, startLimit, statements);
+        return new DataCheck(PodExec.of(api.live()), plan, Objects.requireNonNull(pod), node, limits, statements);
     }
 
     /** The images that were not pulled. */

@@ -6,9 +6,11 @@ import dev.jangada.concurrent.Backoff;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodLog;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.mount.HelperPod;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
@@ -17,14 +19,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows the Pod of a drill. A fault that a recovery would meet too is a {@link Problem} with {@link ExitCode#CORRUPT}. */
+/** Follows the Pod of a drill. Evidence against the backup is a {@link Problem} with {@link ExitCode#CORRUPT}. */
 final class DrillPod {
 
     /** Without a probe, a container counts as ready after it has run for so long. */
@@ -36,25 +38,43 @@ final class DrillPod {
     private static final Pattern PULL_FAILED = Pattern.compile("ErrImagePull|ImagePullBackOff");
     private static final Pattern CANNOT_START =
             Pattern.compile("ErrImageNeverPull|InvalidImageName|CreateContainer(Config)?Error");
-    private static final Pattern IMAGE_GONE = Pattern.compile("not found|manifest unknown");
+    private static final Pattern IMAGE_GONE = Pattern.compile("not found|manifest unknown|repository does not exist");
 
-    /** How PostgreSQL, MySQL and MongoDB mark the reason for their exit. Other lines of a log may contain anything. */
-    private static final Pattern FATAL_LINE =
-            Pattern.compile("(FATAL|PANIC): .*|\\[ERROR] .*|(?<=\"s\":\"F\",).*?\"msg\":\"[^\"]*\"");
+    /** How PostgreSQL, MySQL and MongoDB mark the reason for their exit. A refused login is none. Other lines of a log may contain anything. */
+    private static final Pattern FATAL_LINE = Pattern.compile(
+            "(FATAL|PANIC):  (?!the database system).*|\\[ERROR] .*|(?<=\"s\":\"F\",).*?\"msg\":\"[^\"]*\"");
 
     private final VolumeApi api;
     private final StoredWorkload workload;
-    private final Consumer<String> output;
+    private final List<StoredDatabase> databases;
+    private final Statements statements;
     private final Map<String, Instant> since = new HashMap<>();
     private ObjectNode pod;
-    private Optional<String> database = Optional.empty();
 
-    /** @param output receives the end of the log of a container that has failed */
-    DrillPod(VolumeApi api, StoredWorkload workload, ObjectNode pod, Consumer<String> output) {
+    /**
+     * @param workload has the containers that run
+     * @param databases those in its volumes
+     */
+    DrillPod(
+            VolumeApi api,
+            StoredWorkload workload,
+            List<StoredDatabase> databases,
+            ObjectNode pod,
+            Statements statements) {
         this.api = api;
         this.workload = workload;
+        this.databases = databases;
         this.pod = pod;
-        this.output = output;
+        this.statements = statements;
+    }
+
+    /** Whether the containers have had their chance, and have not started. */
+    static boolean isFailedStart(Problem problem) {
+        return problem.is(
+                WorkloadMessage.CONTAINER_EXITED,
+                WorkloadMessage.DATABASE_EXITED,
+                WorkloadMessage.CONTAINER_NOT_CREATED,
+                WorkloadMessage.NOT_READY);
     }
 
     /** The Pod as it was last seen. */
@@ -63,17 +83,16 @@ final class DrillPod {
     }
 
     Container container(JsonNode original) {
-        return new Container(
-                VolumeApi.namespace(pod),
-                VolumeApi.name(pod),
-                original.path("name").asText());
+        return container(original.path("name").asText());
     }
 
-    /** The container of a database server, whose last error may be stored. */
-    Container databaseContainer(DatabaseKind kind) {
-        Container found = container(workload.containerOf(kind));
-        database = Optional.of(found.name());
-        return found;
+    /** The first of the main containers that run. */
+    Container firstContainer() {
+        return container(workload.mainContainers().getFirst());
+    }
+
+    Container container(String name) {
+        return new Container(VolumeApi.namespace(pod), VolumeApi.name(pod), name);
     }
 
     /** Waits until the volumes are mounted and the gate runs. */
@@ -137,41 +156,96 @@ final class DrillPod {
         return main().allMatch(container -> state(container).has("running"));
     }
 
+    /** Whether an init container runs. Throws as {@link #isRunning}. */
+    boolean isRunning(String initContainer) {
+        var _ = isRunning();
+        return state(initContainer).has("running");
+    }
+
+    /** Whether the Pod has been at the same step of its start for so long. The time for pulling images does not count. */
+    boolean hasWaited(Duration time) {
+        return awaited()
+                .filter(container -> hasLasted("wait " + container.path("name").asText(), time))
+                .isPresent();
+    }
+
+    /** The init container that runs; else a main container, if all of them run. */
+    private Optional<JsonNode> awaited() {
+        return pod.at("/spec/initContainers")
+                .valueStream()
+                .skip(1)
+                .filter(container -> !container.has("restartPolicy")
+                        && !container.path("name").asText().startsWith(DrillPlan.CHECKER)
+                        && state(container).has("running"))
+                .findFirst()
+                .or(() -> main().findFirst()
+                        .filter(_ -> main().allMatch(each -> state(each).has("running"))));
+    }
+
+    /** Why the Pod is not ready after so much time. */
+    Problem notReady(Duration waited) {
+        Optional<JsonNode> container = awaited();
+        if (container.isEmpty()) {
+            return new Problem(ExitCode.FAILED, WorkloadMessage.POD_NOT_STARTED, Pods.reason(api, pod));
+        }
+        return damage(container.get(), log(container(container.get())))
+                .orElseGet(() -> new Problem(ExitCode.FAILED, WorkloadMessage.NOT_READY, waited));
+    }
+
+    /** Reads the end of a log, and keeps it for the report of the next problem. */
+    String log(Container container) {
+        String log = PodLog.tail(api.live(), container)
+                .orElseGet(
+                        () -> state(container.name()).at("/terminated/message").asText(""));
+        statements.log(log);
+        return log;
+    }
+
+    private Stream<StoredDatabase> databasesOf(JsonNode container) {
+        return databases.stream().filter(database -> workload.mounts(container, database));
+    }
+
+    private Optional<Problem> damage(JsonNode container, String log) {
+        return databasesOf(container)
+                .flatMap(database ->
+                        CheckOutput.damage(
+                                Database.of(database.kind()), database.kind().title(), log)
+                                .stream())
+                .findFirst();
+    }
+
     private Stream<JsonNode> main() {
-        return workload.mainContainers().stream()
-                .filter(original -> pod.at("/spec/containers")
-                        .valueStream()
-                        .anyMatch(own -> own.path("name").equals(original.path("name"))));
+        return workload.mainContainers().stream();
     }
 
     private JsonNode status(JsonNode container) {
-        return Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(list -> pod.path("status").path(list).valueStream())
-                .filter(status -> status.path("name").equals(container.path("name")))
-                .findFirst()
-                .orElseGet(Json::object);
+        return Pods.status(pod, container).orElseGet(Json::object);
     }
 
     private JsonNode state(JsonNode container) {
         return status(container).path("state");
     }
 
+    private JsonNode state(String container) {
+        return state(Json.object().put("name", container));
+    }
+
     private void requireStartable(JsonNode container) {
         String name = container.path("name").asText();
         String reason = state(container).at("/waiting/reason").asText();
         String message = state(container).at("/waiting/message").asText();
-        if (PULL_FAILED.matcher(reason).matches()
-                && (IMAGE_GONE.matcher(message).find() || hasLasted("pull " + name, PULL_PATIENCE))) {
+        boolean isGone = IMAGE_GONE.matcher(message).find();
+        if (PULL_FAILED.matcher(reason).matches() && (isGone || hasLasted("pull " + name, PULL_PATIENCE))) {
             throw new Problem(
-                    ExitCode.CORRUPT,
-                    WorkloadMessage.IMAGE_NOT_PULLED,
+                    isGone ? ExitCode.CORRUPT : ExitCode.FAILED,
+                    isGone ? WorkloadMessage.IMAGE_NOT_PULLED : WorkloadMessage.REGISTRY_NOT_REACHED,
                     container.path("image").asText(),
                     // The runtime repeats the image in each of its nested errors.
                     CommandResult.printable(message.replaceFirst("(?s).*sha256:\\p{XDigit}{64}\"?: ", "")));
         }
         if (CANNOT_START.matcher(reason).matches() && hasLasted("start " + name, MIN_RUN_TIME)) {
             throw new Problem(
-                    ExitCode.CORRUPT, WorkloadMessage.CONTAINER_NOT_CREATED, name, CommandResult.printable(message));
+                    ExitCode.FAILED, WorkloadMessage.CONTAINER_NOT_CREATED, name, CommandResult.printable(message));
         }
     }
 
@@ -185,21 +259,24 @@ final class DrillPod {
                     WorkloadMessage.POD_ENDED,
                     end.path("reason").asText());
         }
-        String log = end.path("message").asText("");
-        log.lines().forEach(output);
+        if (name.startsWith(DrillPlan.CHECKER)) {
+            throw new Problem(ExitCode.FAILED, WorkloadMessage.CHECK_NOT_STARTED);
+        }
+        String log = log(container(container));
         int code = end.path("exitCode").asInt();
-        throw FATAL_LINE
-                .matcher(log)
-                .results()
-                .filter(_ -> database.equals(Optional.of(name)))
-                .findFirst()
-                .map(line -> new Problem(
-                        ExitCode.CORRUPT,
-                        WorkloadMessage.DATABASE_EXITED,
-                        name,
-                        code,
-                        CommandResult.printable(line.group())))
-                .orElseGet(() -> new Problem(ExitCode.CORRUPT, WorkloadMessage.CONTAINER_EXITED, name, code));
+        throw damage(container, log)
+                .or(() -> FATAL_LINE
+                        .matcher(log)
+                        .results()
+                        .filter(_ -> databasesOf(container).anyMatch(each -> each.kind() != DatabaseKind.SQLITE))
+                        .findFirst()
+                        .map(line -> new Problem(
+                                ExitCode.FAILED,
+                                WorkloadMessage.DATABASE_EXITED,
+                                name,
+                                code,
+                                CommandResult.printable(statements.secrets().apply(line.group())))))
+                .orElseGet(() -> new Problem(ExitCode.FAILED, WorkloadMessage.CONTAINER_EXITED, name, code));
     }
 
     private boolean hasLasted(String condition, Duration time) {
@@ -208,8 +285,7 @@ final class DrillPod {
 
     /** Whether all main containers have a probe that this Pod can answer. */
     boolean hasProbes() {
-        return !workload.needsOperator()
-                && main().noneMatch(container -> DrillPodSpec.probe(container).isMissingNode());
+        return main().noneMatch(container -> DrillPodSpec.probe(container).isMissingNode());
     }
 
     /** Whether the main containers run and pass their probes. Throws as {@link #isRunning}. */

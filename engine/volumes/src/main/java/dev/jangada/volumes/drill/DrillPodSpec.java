@@ -3,9 +3,8 @@ package dev.jangada.volumes.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.Json;
-import dev.jangada.volumes.database.Postgresql;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.volumes.mount.HelperPodSpec;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,12 +25,11 @@ import java.util.stream.Stream;
  * container is the gate: a pause container, which keeps the application from starting until {@link DrillNode} ends it.
  *
  * @param claims the new PVCs, by the names of the backed-up ones
- * @param postgres the data directory, if PostgreSQL is started in place of the program of an operator
+ * @param domain the DNS domain of the backed-up cluster
  */
-record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Optional<String> postgres) {
+record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, String domain) {
 
     private static final String GATE = "jangada-gate";
-    private static final String SOCKETS = "/jangada";
     private static final int MIN_PROBE_SECONDS = 10;
 
     private static final List<String> POD_FIELDS = List.of(
@@ -58,6 +57,8 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
             "stdin",
             "tty");
 
+    private static final Pattern CLUSTER_DOMAIN = Pattern.compile("(?m)^clusterDomain: \"?([a-z0-9.-]*[a-z0-9])");
+
     private static final Pattern OWN_METADATA =
             Pattern.compile("metadata\\.(?:(name|namespace)|(labels|annotations)\\['(.*)'])");
 
@@ -70,7 +71,9 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
         ObjectNode gate = spec.withObject("/containers/0").put("name", GATE).without("volumeMounts");
         gate.withObjectProperty("securityContext").setAll(spec.withObjectProperty("securityContext"));
         spec.remove(List.of("securityContext", "containers", "volumes"));
-        POD_FIELDS.stream().filter(original::has).forEach(field -> spec.set(field, original.get(field)));
+        POD_FIELDS.stream()
+                .filter(original::has)
+                .forEach(field -> spec.set(field, original.get(field).deepCopy()));
         // Programs derive their replica number from it.
         String hostname =
                 original.path("hostname").asText(VolumeApi.name(workload.pod())).replace('.', '-');
@@ -79,14 +82,48 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
                 .forEach(volume -> spec.withArrayProperty("volumes").add(volume(volume)));
         ArrayNode first = spec.putArray("initContainers").add(gate);
         ArrayNode containers = spec.putArray("containers");
-        if (postgres.isPresent()) {
-            containers.add(postgresContainer(postgres.get()));
-            spec.withArrayProperty("volumes").addObject().put("name", GATE).putObject("emptyDir");
-        } else {
-            original.path("initContainers").forEach(container -> first.add(container(container)));
-            original.path("containers").forEach(container -> containers.add(withProbe(container)));
+        original.path("initContainers").forEach(container -> first.add(container(container)));
+        original.path("containers").forEach(container -> containers.add(withProbe(container)));
+        if (containers.isEmpty()) {
+            containers.add(gate.deepCopy().put("name", "jangada-idle"));
+        }
+        // The kubelet mounts only the volumes that a container uses.
+        Set<String> mounted = PodEdits.mountedVolumes(pod);
+        Pods.claims(workload.pod()).keySet().stream()
+                .filter(name -> !mounted.contains(name))
+                .forEach(name -> gate.withArrayProperty("volumeMounts")
+                        .addObject()
+                        .put("name", name)
+                        .put("mountPath", "/volumes/" + name));
+        if (original.has("subdomain")) {
+            addOwnNames(spec);
         }
         return pod;
+    }
+
+    /** The kubelet names the Pod after the namespace of the drill, but programs such as RabbitMQ have its original name in their data. */
+    private void addOwnNames(ObjectNode spec) {
+        ArrayNode names = spec.withArrayProperty("hostAliases")
+                .addObject()
+                .put("ip", "127.0.0.1")
+                .putArray("hostnames");
+        var name = new StringBuilder(spec.path("hostname").asText());
+        for (String part : List.of(spec.path("subdomain").asText(), workload.namespace(), "svc", domain)) {
+            names.add(name.append('.').append(part).toString());
+        }
+    }
+
+    /** The DNS domain in the kubelets' configuration, which kubeadm and Kubespray store in the cluster. */
+    static String domain(ObjectSource objects) {
+        return objects.kinds()
+                .find(VolumeApi.CONFIG_MAP.groupKind())
+                .flatMap(kind -> objects.get(kind, "kube-system", "kubelet-config"))
+                .flatMap(found -> CLUSTER_DOMAIN
+                        .matcher(found.tree().at("/data/kubelet").asText())
+                        .results()
+                        .findFirst())
+                .map(line -> line.group(1))
+                .orElse("cluster.local");
     }
 
     private JsonNode volume(JsonNode original) {
@@ -160,41 +197,15 @@ record DrillPodSpec(StoredWorkload workload, Map<String, ObjectNode> claims, Opt
                 .orElse("livenessProbe"));
     }
 
-    private ObjectNode postgresContainer(String directory) {
-        ObjectNode container =
-                container(workload.containerOf(DatabaseKind.POSTGRESQL)).without("args");
-        new Postgresql()
-                .script()
-                .command("start", directory)
-                .forEach(word -> container.withArrayProperty("args").add(word.replace("$", "$$")));
-        container.set("command", container.remove("args"));
-        container
-                .withArrayProperty("volumeMounts")
-                .addObject()
-                .put("name", GATE)
-                .put("mountPath", SOCKETS);
-        // Of two variables with one name, the last counts.
-        Map.of("PGHOST", SOCKETS, "PGPORT", "5432", "POSTGRES_USER", "postgres")
-                .forEach((name, value) -> container
-                        .withArrayProperty("env")
-                        .addObject()
-                        .put("name", name)
-                        .put("value", value));
-        return container;
-    }
-
     /**
      * The digest with which the node had pulled the image of a container. A drill never pulls by tag: that could move the tag on the node,
      * and production would start another image at its next restart.
      */
     private Optional<String> digest(JsonNode container) {
         String repository = container.path("image").asText().replaceFirst("(:[^/@]*)?(@.*)?$", "");
-        return Stream.of("containerStatuses", "initContainerStatuses")
-                .flatMap(list -> workload.pod().path("status").path(list).valueStream())
-                .filter(status -> status.path("name").equals(container.path("name")))
+        return workload.status(container)
                 .map(status -> status.path("imageID").asText().replaceFirst("^docker-pullable://", ""))
-                .filter(id -> !container.path("imagePullPolicy").asText().equals("Never") && isOf(repository, id))
-                .findFirst();
+                .filter(id -> !container.path("imagePullPolicy").asText().equals("Never") && isOf(repository, id));
     }
 
     /** Runtimes complete a short name, such as {@code postgres}, with a registry and {@code library}. */

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.volumes.mount.Pods;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,24 @@ final class PodIsolation {
                                 .map(Map.Entry::getKey)
                                 .filter(name -> name.contains("/")))
                 .flatMap(fields -> fields);
+    }
+
+    /** Removes every {@link #obstacle} from a Pod, in place. Its application may need them, but no check of its files does. */
+    static void confine(ObjectNode pod) {
+        pod.withObjectProperty("spec")
+                .remove(List.of("hostNetwork", "hostPID", "hostIPC", "runtimeClassName", "resourceClaims"));
+        PodEdits.removeVolumes(
+                pod, volume -> volume.propertyStream().anyMatch(field -> !VOLUME_FIELDS.contains(field.getKey())));
+        Pods.containers(pod).map(ObjectNode.class::cast).forEach(container -> {
+            container.remove("volumeDevices");
+            container.withObjectProperty("securityContext").remove("privileged");
+            PodEdits.removeIf(
+                    container.at("/securityContext/capabilities/add"),
+                    name -> !BASELINE_CAPABILITY.matcher(name.asText()).matches());
+            container.path("volumeMounts").forEach(mount -> ((ObjectNode) mount).remove("mountPropagation"));
+            ObjectNode resources = container.withObjectProperty("resources").retain("requests", "limits");
+            resources.forEach(amounts -> ((ObjectNode) amounts).retain("cpu", "memory", "ephemeral-storage"));
+        });
     }
 
     /** What admission has added to a manifest that could run before the isolation, or defeat it. */

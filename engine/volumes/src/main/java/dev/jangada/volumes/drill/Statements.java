@@ -2,12 +2,15 @@ package dev.jangada.volumes.drill;
 
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
+import dev.jangada.volumes.drill.WorkloadVerdict.Past;
+import dev.jangada.volumes.drill.WorkloadVerdict.Reach;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -18,37 +21,70 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What a drill says about one workload. Each text begins with the name of the workload, and keeps the code of its message. */
 final class Statements {
 
-    /** Shorter values, such as a user name, are also ordinary words. */
-    private static final int MIN_SECRET_LENGTH = 6;
+    private static final int PRINTED_LOG_LINES = 15;
+    private static final int PRINTED_LINE_LENGTH = 500;
+
+    private record Statement(DrillRecord.State state, Message message, List<LocalizedMessage> sentences) {}
 
     private final String workload;
+    private final Optional<WorkloadRecord> earlier;
     private final Consumer<String> output;
-    private final List<DrillRecord.Check> all = new ArrayList<>();
+    private final SecretMask secrets = new SecretMask();
+    private final List<Statement> all = new ArrayList<>();
     private final List<LocalizedMessage> details = new ArrayList<>();
-    private final List<String> secrets = new ArrayList<>();
+    private String spec = "";
+    private String log = "";
+    private Reach reach = Reach.NOWHERE;
     private OptionalLong rows = OptionalLong.empty();
     private Optional<Duration> restore = Optional.empty();
-    private boolean isUnknown;
+    private Optional<Problem> whyNotStarted = Optional.empty();
+    private boolean hasGap;
+    private boolean awaitsCheck;
     private WorkloadMessage step = WorkloadMessage.WHILE_RESTORING;
 
     /** @param output receives what is printed, but not stored */
-    Statements(String workload, Consumer<String> output) {
+    Statements(String workload, Optional<WorkloadRecord> earlier, Consumer<String> output) {
         this.workload = workload;
+        this.earlier = earlier;
         this.output = output;
     }
 
-    void print(String line) {
-        output.accept(line);
+    /** Sets the fingerprint of what is started. */
+    void spec(String fingerprint) {
+        spec = fingerprint;
     }
 
-    /** Keeps values out of what the containers contribute to later texts. */
-    void hide(List<String> values) {
-        values.stream().filter(value -> value.length() >= MIN_SECRET_LENGTH).forEach(secrets::add);
+    /** Whether earlier drills give a reason to wait long for its start. */
+    boolean isExpectedToStart() {
+        return Past.of(earlier, spec).isSameSpec()
+                || earlier.filter(record -> record.state().hasStarted() || record.hasFailed())
+                        .flatMap(WorkloadRecord::lastStart)
+                        .isPresent();
+    }
+
+    /** How many rows it had when it last started, or 0. */
+    long earlierRows() {
+        return earlier.flatMap(WorkloadRecord::lastStart)
+                .map(start -> start.rows().orElse(0))
+                .orElse(0L);
+    }
+
+    SecretMask secrets() {
+        return secrets;
+    }
+
+    void print(String line) {
+        String masked = secrets.apply(line);
+        output.accept(masked.length() > PRINTED_LINE_LENGTH ? masked.substring(0, PRINTED_LINE_LENGTH) + "…" : masked);
+    }
+
+    /** Keeps the log of a container, whose end the next {@link #stopped} prints. */
+    void log(String text) {
+        log = text;
     }
 
     /** Says what the drill waits for from now on. */
@@ -60,112 +96,135 @@ final class Statements {
         unknown(WorkloadMessage.OUT_OF_TIME, LocalizedMessage.of(step));
     }
 
-    /** A database cannot notice that its files are older or emptier than they should be. */
-    void compareRows(long earlier) {
-        if (restore.isPresent() && !isUnknown && rows.orElse(0) < earlier / 2) {
-            unknown(WorkloadMessage.FEWER_ROWS, rows.orElse(0), earlier);
-        }
+    /** Says that its restored files are not enough for a result. */
+    void awaitCheck() {
+        awaitsCheck = true;
     }
 
-    /** Adds to the next {@link #started}. */
+    /** Adds to the next {@link #started} or {@link #restored}. */
     void detail(LocalizedMessage text) {
         details.add(text);
     }
 
-    /** Adds the rows of a database to the next {@link #started}. Files and dump have the same rows, so only the first of them counts. */
+    /** Adds the rows of a database as a detail. Files and dump have the same rows, so only the first of them counts. */
     void rows(long count, LocalizedMessage text) {
         detail(text);
-        if (restore.isEmpty()) {
+        if (reach != Reach.STARTED) {
             rows = OptionalLong.of(rows.orElse(0) + count);
         }
     }
 
-    /** The data has started, from its files or from its dump. */
-    void started(WorkloadMessage how, long bytes, Duration took) {
+    /** Forgets the attempts so far, because the files are restored and started in another way. */
+    void startOver() {
+        all.clear();
+        details.clear();
+        log = "";
+        rows = OptionalLong.empty();
+        hasGap = false;
+    }
+
+    /**
+     * The data has started, from its files or from its dump.
+     *
+     * @param isAlone whether a server ran without the rest of its Pod
+     */
+    void started(WorkloadMessage how, long bytes, Duration took, boolean isAlone) {
+        passed(LocalizedMessage.of(how, new ByteSize.Argument(bytes), took, isAlone ? 1 : 0), took);
+        reach = Reach.STARTED;
+    }
+
+    /** The files are restored and verified, but nothing has started with them. */
+    void restored(long bytes, Duration took) {
+        passed(LocalizedMessage.of(WorkloadMessage.FILES_RESTORED, new ByteSize.Argument(bytes), took), took);
+        reach = Reach.RESTORED;
+    }
+
+    private void passed(LocalizedMessage how, Duration took) {
         restore = restore.or(() -> Optional.of(took.truncatedTo(ChronoUnit.MILLIS)));
-        add(
-                DrillRecord.State.PASSED,
-                how,
-                Stream.concat(Stream.of(LocalizedMessage.of(how, new ByteSize.Argument(bytes), took)), details.stream())
-                        .toList());
+        details.addFirst(how);
+        all.add(new Statement(DrillRecord.State.PASSED, how.message(), List.copyOf(details)));
         details.clear();
     }
 
     /** Something about the data that is not known, so that the workload has at most started. */
     void unknown(WorkloadMessage text, Object... arguments) {
-        isUnknown = true;
+        hasGap = true;
         notChecked(text, arguments);
     }
 
     void notChecked(WorkloadMessage text, Object... arguments) {
-        add(DrillRecord.State.NOT_CHECKED, text, List.of(LocalizedMessage.of(text, arguments)));
+        all.add(new Statement(DrillRecord.State.NOT_CHECKED, text, List.of(LocalizedMessage.of(text, arguments))));
     }
 
     /** Why the data has not started, or is wrong. */
     void stopped(Problem why) {
-        isUnknown = true;
+        List<String> lines = log.lines().toList();
+        lines.subList(Math.max(0, lines.size() - PRINTED_LOG_LINES), lines.size())
+                .forEach(this::print);
+        log = "";
+        hasGap = true;
         details.clear();
         boolean isFinding = why.exitCode() == ExitCode.CORRUPT;
-        if (!isFinding && restore.isEmpty()) {
+        if (!isFinding && reach != Reach.STARTED) {
             // A dump that follows has the same rows.
             rows = OptionalLong.empty();
         }
-        add(
-                isFinding ? DrillRecord.State.FAILED : DrillRecord.State.NOT_CHECKED,
-                why.message(),
-                List.of(why.localized()));
+        if (DrillPod.isFailedStart(why) && reach != Reach.STARTED && whyNotStarted.isEmpty()) {
+            reach = Reach.NOT_STARTED;
+            whyNotStarted = Optional.of(why);
+        } else {
+            all.add(new Statement(
+                    isFinding ? DrillRecord.State.FAILED : DrillRecord.State.NOT_CHECKED,
+                    why.message(),
+                    List.of(why.localized())));
+        }
     }
 
-    private void add(DrillRecord.State state, Message message, List<LocalizedMessage> sentences) {
-        List<Remark> texts = sentences.stream()
-                .map(sentence -> state == DrillRecord.State.PASSED ? sentence : withoutSecrets(sentence))
+    WorkloadDrill.Result result(boolean isOutOfTime) {
+        // A database cannot notice that its files are older or emptier than they should be.
+        if (reach == Reach.STARTED && !hasGap && rows.orElse(0) < earlierRows() / 2) {
+            unknown(WorkloadMessage.FEWER_ROWS, rows.orElse(0), earlierRows());
+        }
+        var verdict = new WorkloadVerdict(
+                all.stream().anyMatch(statement -> statement.state == DrillRecord.State.FAILED),
+                reach,
+                hasGap,
+                awaitsCheck,
+                Past.of(earlier, spec),
+                earlier.filter(WorkloadRecord::hasFailed).isPresent());
+        whyNotStarted.ifPresent(why -> all.add(notStarted(why, verdict)));
+        return new WorkloadDrill.Result(
+                new DrilledWorkload(workload, verdict.state(), restore, rows, spec, verdict.isMiss()),
+                all.stream().map(statement -> check(statement, verdict.state())).toList(),
+                isOutOfTime);
+    }
+
+    private Statement notStarted(Problem why, WorkloadVerdict verdict) {
+        boolean hasFailed = verdict.isMiss() && verdict.state() == DrilledWorkload.State.FAILED;
+        LocalizedMessage meaning = earlier.flatMap(WorkloadRecord::lastStart)
+                .filter(_ -> verdict.isMiss())
+                .map(start -> LocalizedMessage.of(
+                        hasFailed ? WorkloadMessage.MISSED_AGAIN : WorkloadMessage.MISSED_ONCE, start.time()))
+                .orElseGet(() -> LocalizedMessage.of(WorkloadMessage.LIMIT_OF_THE_TEST));
+        return new Statement(
+                hasFailed ? DrillRecord.State.FAILED : DrillRecord.State.NOT_CHECKED,
+                why.message(),
+                List.of(why.localized(), meaning));
+    }
+
+    private DrillRecord.Check check(Statement statement, DrilledWorkload.State result) {
+        boolean hasPassed = statement.state == DrillRecord.State.PASSED;
+        List<Remark> texts = Stream.concat(
+                        statement.sentences.stream().map(sentence -> hasPassed ? sentence : secrets.apply(sentence)),
+                        Stream.of(LocalizedMessage.of(WorkloadMessage.ONLY_STARTED))
+                                .filter(_ -> hasPassed && result == DrilledWorkload.State.STARTED))
                 .map(Remark::of)
                 .toList();
         Function<Function<Remark, String>, String> join =
                 language -> texts.stream().map(language).collect(Collectors.joining(" ", workload + ": ", ""));
-        all.add(new DrillRecord.Check(
+        return new DrillRecord.Check(
                 "workloads",
-                state,
-                new Remark(message.code(), join.apply(Remark::english), join.apply(Remark::portuguese))));
-    }
-
-    private LocalizedMessage withoutSecrets(LocalizedMessage sentence) {
-        return LocalizedMessage.of(
-                sentence.message(),
-                sentence.arguments().stream().map(this::maskArgument).toArray());
-    }
-
-    private @Nullable Object maskArgument(@Nullable Object argument) {
-        return switch (argument) {
-            case String text -> secrets.stream().reduce(text, (rest, secret) -> rest.replace(secret, "***"));
-            case LocalizedMessage reason -> withoutSecrets(reason);
-            case Problem cause -> withoutSecrets(cause.localized());
-            case null, default -> argument;
-        };
-    }
-
-    WorkloadDrill.Result result(boolean isOutOfTime) {
-        DrilledWorkload.State state;
-        if (all.stream().anyMatch(check -> check.state() == DrillRecord.State.FAILED)) {
-            state = DrilledWorkload.State.FAILED;
-        } else if (restore.isEmpty()) {
-            state = DrilledWorkload.State.NOT_CHECKED;
-        } else {
-            state = isUnknown ? DrilledWorkload.State.STARTED : DrilledWorkload.State.PASSED;
-        }
-        if (state == DrilledWorkload.State.STARTED) {
-            Remark caveat = Remark.of(LocalizedMessage.of(WorkloadMessage.ONLY_STARTED));
-            all.replaceAll(check -> check.state() != DrillRecord.State.PASSED
-                    ? check
-                    : new DrillRecord.Check(
-                            check.name(),
-                            check.state(),
-                            new Remark(
-                                    check.text().code(),
-                                    check.text().english() + " " + caveat.english(),
-                                    check.text().portuguese() + " " + caveat.portuguese())));
-        }
-        return new WorkloadDrill.Result(
-                new DrilledWorkload(workload, state, restore, rows), List.copyOf(all), isOutOfTime);
+                statement.state,
+                new Remark(statement.message.code(), join.apply(Remark::english), join.apply(Remark::portuguese)));
     }
 }

@@ -2,21 +2,24 @@ package dev.jangada.volumes.drill;
 
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.hosts.CommandResult;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
-import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.CheckedServer;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -24,8 +27,14 @@ import java.util.regex.Pattern;
  *
  * @param path in the PVC: the data directory, or the file of SQLite
  * @param identity the system identifier of PostgreSQL; empty for other kinds
+ * @param user the owner of its files
+ * @param wasInUse false if nothing shows that the backed-up Pod has started a server on it
  */
-record StoredDatabase(DatabaseKind kind, String claim, String path, String identity) {
+record StoredDatabase(
+        DatabaseKind kind, String claim, String path, String identity, long user, long group, boolean wasInUse) {
+
+    /** A file server has its own clock. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     /** The search goes level by level, and databases are near the top. */
     private static final int MAX_DIRECTORIES = 2000;
@@ -34,6 +43,25 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
     private static final int MAX_SQLITE_DATABASES = 20;
     private static final int SQLITE_MIN_PAGE_BYTES = 512;
     private static final Pattern SQLITE_NAME = Pattern.compile("(?s).+\\.(db|sqlite3?)");
+
+    private static StoredDatabase of(
+            DatabaseKind kind, String claim, String path, String identity, Node file, boolean wasInUse) {
+        return new StoredDatabase(
+                kind,
+                claim,
+                path,
+                identity,
+                Integer.toUnsignedLong(file.attributes().uid()),
+                Integer.toUnsignedLong(file.attributes().gid()),
+                wasInUse);
+    }
+
+    /** The name of the product, and for SQLite of the file. */
+    String title() {
+        return kind == DatabaseKind.SQLITE
+                ? kind.title() + " " + CommandResult.printable(path.substring(1))
+                : kind.title();
+    }
 
     /** Whether both have the same identity, as a server and its base backup do. */
     boolean isCopyOf(StoredDatabase other) {
@@ -45,17 +73,18 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
         var found = new ArrayList<StoredDatabase>();
         workload.files()
                 .forEach((claim, backup) ->
-                        found.addAll(find(claim, store.content(backup).files(), backup)));
+                        found.addAll(find(workload, claim, store.content(backup).files(), backup)));
         return found;
     }
 
-    private static List<StoredDatabase> find(String claim, StoredTree files, VolumeBackup backup) {
+    private static List<StoredDatabase> find(
+            StoredWorkload workload, String claim, StoredTree files, VolumeBackup backup) {
         var found = new ArrayList<StoredDatabase>();
         var candidates = new ArrayList<String>();
         var directories = new ArrayDeque<>(List.of(""));
         for (int read = 0; read < MAX_DIRECTORIES && !directories.isEmpty(); read++) {
             String directory = directories.remove();
-            Optional<StoredDatabase> server = serverIn(claim, files, directory);
+            Optional<StoredDatabase> server = serverIn(workload, claim, files, directory);
             if (server.isPresent()) {
                 found.add(server.get());
                 continue;
@@ -78,7 +107,7 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
                             || (SQLITE_NAME.matcher(path).matches() && Arrays.equals(first, new byte[header.length]));
                 })
                 .limit(MAX_SQLITE_DATABASES)
-                .forEach(path -> found.add(new StoredDatabase(DatabaseKind.SQLITE, claim, path, "")));
+                .forEach(path -> found.add(of(DatabaseKind.SQLITE, claim, path, "", files.get(path), true)));
         return found;
     }
 
@@ -90,15 +119,26 @@ record StoredDatabase(DatabaseKind kind, String claim, String path, String ident
                                 && backup.summary().database().equals(Optional.of(DatabaseKind.SQLITE.title()))));
     }
 
-    private static Optional<StoredDatabase> serverIn(String claim, StoredTree files, String directory) {
-        Predicate<String> has = name -> files.find(directory + "/" + name)
-                .filter(node -> node.type() == NodeType.FILE)
-                .isPresent();
-        for (DatabaseServer server : DatabaseServer.all().toList()) {
-            if (server.dataDirectoryFiles().stream().allMatch(has)) {
+    private static Optional<StoredDatabase> serverIn(
+            StoredWorkload workload, String claim, StoredTree files, String directory) {
+        Function<String, Optional<Node>> entry = name -> files.find(directory + "/" + name);
+        // Applications keep exports of Redis and etcd in their own volumes.
+        for (CheckedServer server : CheckedServer.all()
+                .filter(each -> each.hasOwnMethod() || workload.images().anyMatch(each::equals))
+                .toList()) {
+            Optional<Node> file = server.dataFile(name -> entry.apply(name).isPresent())
+                    .flatMap(entry)
+                    .filter(node -> node.type() == NodeType.FILE);
+            if (file.isPresent()) {
+                Instant begun = workload.startTime().minus(CLOCK_TOLERANCE);
+                boolean wasInUse = server.filesOfRunningServer().isEmpty()
+                        || server.filesOfRunningServer().stream()
+                                .flatMap(name -> entry.apply(name).stream())
+                                .anyMatch(node -> node.size() > 0
+                                        && node.attributes().modified().isAfter(begun));
                 try {
-                    return Optional.of(
-                            new StoredDatabase(server.kind(), claim, directory, server.identity(files, directory)));
+                    return Optional.of(of(
+                            server.kind(), claim, directory, server.identity(files, directory), file.get(), wasInUse));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -10,7 +10,9 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.NeededStatus;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.OnOff;
+import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
@@ -18,6 +20,8 @@ import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,6 +47,9 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
 
     /** On a Pod or one of its PVCs, a value such as {@code false} keeps drills from starting the Pod. */
     private static final String SWITCH_ANNOTATION = "jangada.dev/drill";
+
+    /** Names a command that a drill runs in the Pod. */
+    static final String CHECK_ANNOTATION = "jangada.dev/drill-check";
 
     /**
      * Finds the workloads that have a Pod and backed-up data.
@@ -127,6 +134,49 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
                 .anyMatch(claim -> claims.contains(new VolumeName(namespace(), claim)));
     }
 
+    StoredWorkload withPod(JsonNode other) {
+        return new StoredWorkload(name, other, files, dump);
+    }
+
+    /** The command of the user; empty if there is none. */
+    String userCheck() {
+        return UserText.trimmed(VolumeApi.annotation(pod, CHECK_ANNOTATION)).replace("\r\n", "\n");
+    }
+
+    /** When the kubelet took the Pod. */
+    Instant startTime() {
+        return time(pod.at("/status/startTime")).orElse(Instant.EPOCH);
+    }
+
+    /** How long its containers took to get ready; longer if it was not ready later, and zero if that is unknown. */
+    Duration timeToGetReady() {
+        Optional<Instant> ready = pod.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals("ContainersReady"))
+                .flatMap(condition -> time(condition.path("lastTransitionTime")).stream())
+                .findFirst();
+        return pod.at("/status/containerStatuses")
+                .valueStream()
+                .flatMap(status -> time(status.at("/state/running/startedAt")).stream())
+                .max(Comparator.naturalOrder())
+                .flatMap(started -> ready.map(end -> Duration.between(started, end)))
+                .orElse(Duration.ZERO);
+    }
+
+    private static Optional<Instant> time(JsonNode field) {
+        return Optional.of(field).filter(JsonNode::isTextual).map(text -> Instant.parse(text.asText()));
+    }
+
+    /** What the kubelet has reported about one of its containers. */
+    Optional<JsonNode> status(JsonNode container) {
+        return Pods.status(pod, container);
+    }
+
+    /** The databases whose images its main containers have. */
+    Stream<Database> images() {
+        return mainContainers().stream().flatMap(container -> Database.ofImage(Pods.imageName(container)).stream());
+    }
+
     String namespace() {
         return VolumeApi.namespace(pod);
     }
@@ -163,17 +213,25 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
                 .orElseThrow();
     }
 
-    boolean mounts(JsonNode container, StoredDatabase database) {
-        return pathIn(container, database.claim(), database.path()).isPresent();
+    /** The main container that most likely runs a database, among those that have its files. */
+    Optional<JsonNode> containerOf(StoredDatabase database) {
+        return Database.of(database.kind())
+                .containers(pod)
+                .filter(container -> mainContainers().contains(container) && mounts(container, database))
+                .findFirst();
     }
 
-    /** Where a container has a path of a PVC; empty if it does not mount that part of the volume, or if a variable names the part. */
-    Optional<String> pathIn(JsonNode container, String claim, String path) {
+    boolean mounts(JsonNode container, StoredDatabase database) {
+        return pathIn(container, database).isPresent();
+    }
+
+    /** Where a container has a database; empty if it does not mount that part of the volume, or if a variable names the part. */
+    Optional<String> pathIn(JsonNode container, StoredDatabase database) {
         Map<String, String> claims = Pods.claims(pod);
-        List<String> names = StoredTree.names(path);
+        List<String> names = StoredTree.names(database.path());
         for (JsonNode mount : container.path("volumeMounts")) {
             List<String> part = StoredTree.names(mount.path("subPath").asText(""));
-            if (claim.equals(claims.get(mount.path("name").asText()))
+            if (database.claim().equals(claims.get(mount.path("name").asText()))
                     && !mount.has("subPathExpr")
                     && Collections.indexOfSubList(names, part) == 0) {
                 return Optional.of(Stream.concat(
@@ -185,8 +243,17 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
         return Optional.empty();
     }
 
+    /** Why a drill does not run the Pod as it was written. */
+    Optional<Problem> whyNotRun() {
+        return PodIsolation.obstacle(pod)
+                .map(field -> new Problem(ExitCode.REFUSED, WorkloadMessage.CANNOT_BE_ISOLATED, field))
+                .or(() -> needsOperator()
+                        ? Optional.of(new Problem(ExitCode.REFUSED, WorkloadMessage.NEEDS_OPERATOR))
+                        : Optional.empty());
+    }
+
     /** Whether its program talks to the API server before it starts the database, as those of operators and Patroni do. */
-    boolean needsOperator() {
+    private boolean needsOperator() {
         return PodTemplates.controller(KubeObject.of((ObjectNode) pod))
                         .filter(owner -> NeededStatus.isCustom(owner.groupKind()))
                         .isPresent()

@@ -2,6 +2,7 @@ package dev.jangada.volumes.drill;
 
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Interruption;
@@ -11,7 +12,6 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
@@ -40,6 +40,11 @@ public final class WorkloadDrill {
 
     /** An application gets this time to start, or as long as its restore took. */
     private static final Duration MIN_START_LIMIT = Duration.ofMinutes(10);
+
+    /** One that has no database and has not started in drills probably waits for another service, and gets only this time, or a multiple of its usual one. */
+    private static final Duration SHORT_START_LIMIT = Duration.ofMinutes(1);
+
+    private static final int USUAL_TIME_FACTOR = 3;
 
     /** Indexes and the log make a database larger than its dump. */
     private static final int DUMP_GROWTH = 3;
@@ -87,13 +92,13 @@ public final class WorkloadDrill {
     /**
      * Drills one workload. Whatever goes wrong is part of the result.
      *
-     * @param earlierRows how many rows its last drill has counted, or 0
+     * @param earlier what earlier drills say about it
      */
-    public Result run(StoredWorkload workload, long earlierRows, Duration limit) {
-        var statements = new Statements(workload.name(), context.output());
+    public Result run(StoredWorkload workload, Optional<WorkloadRecord> earlier, Duration limit) {
+        var statements = new Statements(workload.name(), earlier, context.output());
         boolean isOutOfTime;
         try (Background<Boolean> work = Background.start(() -> {
-            drill(workload, limit, statements);
+            attempt(statements, () -> drill(workload, limit, statements));
             return true;
         })) {
             Backoff.Pauses pauses = Backoff.doubling(Duration.ofMillis(100), Duration.ofMillis(100))
@@ -107,31 +112,28 @@ public final class WorkloadDrill {
         if (isOutOfTime) {
             statements.outOfTime();
         }
-        statements.compareRows(earlierRows);
         return statements.result(isOutOfTime);
     }
 
-    private void drill(StoredWorkload workload, Duration limit, Statements statements) {
-        attempt(statements, () -> {
-            PodIsolation.obstacle(workload.pod()).ifPresent(field -> {
-                throw new Problem(ExitCode.REFUSED, WorkloadMessage.CANNOT_BE_ISOLATED, field);
+    private void drill(StoredWorkload admitted, Duration limit, Statements statements) {
+        StoredWorkload workload = admitted.withPod(Injections.remove(admitted.pod(), context.objects()));
+        statements.spec(PodConfiguration.fingerprint(context.objects(), workload.pod()));
+        statements.secrets().hideVariables(workload.pod());
+        Optional<LoadableDump> dump = workload.dump().flatMap(backup -> LoadableDump.of(store, backup));
+        // A recovery would load the dump instead of trusting such files.
+        if (!workload.files().isEmpty() && (dump.isEmpty() || !workload.isLive())) {
+            attempt(statements, () -> startFiles(workload, limit, statements));
+        } else {
+            workload.files().forEach((claim, backup) -> {
+                if (backup.summary().isUnprotected()) {
+                    statements.unknown(WorkloadMessage.NOT_IN_DUMP, claim);
+                }
             });
-            Optional<LoadableDump> dump = workload.dump().flatMap(backup -> LoadableDump.of(store, backup));
-            if (dump.isEmpty() && workload.dump().isPresent()) {
-                statements.notChecked(WorkloadMessage.DUMP_NOT_LOADABLE);
-            }
-            // A recovery would load the dump instead of trusting such files.
-            if (!workload.files().isEmpty() && (dump.isEmpty() || !workload.isLive())) {
-                attempt(statements, () -> startFiles(workload, limit, statements));
-            } else {
-                workload.files().forEach((claim, backup) -> {
-                    if (backup.summary().isUnprotected()) {
-                        statements.unknown(WorkloadMessage.NOT_IN_DUMP, claim);
-                    }
-                });
-            }
-            dump.ifPresent(found -> loadDump(workload, found, limit, statements));
-        });
+        }
+        if (dump.isEmpty() && workload.dump().isPresent()) {
+            statements.notChecked(WorkloadMessage.DUMP_NOT_LOADABLE);
+        }
+        dump.ifPresent(found -> loadDump(workload, found, limit, statements));
     }
 
     private static void attempt(Statements statements, Runnable work) {
@@ -148,24 +150,15 @@ public final class WorkloadDrill {
     private void startFiles(StoredWorkload workload, Duration limit, Statements statements) {
         List<StoredDatabase> databases = StoredDatabase.find(workload, store);
         requireData(workload, databases);
-        Optional<String> postgres = databases.stream()
-                .filter(database -> database.kind() == DatabaseKind.POSTGRESQL && workload.needsOperator())
-                .flatMap(database ->
-                        workload
-                                .pathIn(workload.containerOf(database.kind()), database.claim(), database.path())
-                                .stream())
-                .findFirst();
-        if (postgres.isEmpty()) {
-            requireOwnProgram(workload);
+        boolean needsStart =
+                hasServer(workload, databases) || !workload.userCheck().isEmpty();
+        if (needsStart) {
+            statements.awaitCheck();
         }
-        try (DrillNamespace copy = new DrillNamespace(context, workload, postgres, limit, statements)) {
-            long begun = System.nanoTime();
-            copy.create(workload.bytes());
-            workload.files().forEach(copy::fill);
-            Duration took = Duration.ofNanos(System.nanoTime() - begun);
-            copy.start(Collections.max(List.of(MIN_START_LIMIT, took))).ofFiles(databases);
-            statements.started(WorkloadMessage.FILES_STARTED, workload.bytes(), took);
-            imagesWithoutPull.addAll(copy.imagesWithoutPull());
+        Optional<DrillPlan> plan = Optional.of(DrillPlan.of(workload, databases));
+        while (plan.isPresent()) {
+            statements.startOver();
+            plan = start(plan.get(), limit, needsStart || statements.isExpectedToStart(), statements);
         }
         if (workload.isLive()) {
             statements.unknown(WorkloadMessage.COPIED_LIVE);
@@ -174,6 +167,60 @@ public final class WorkloadDrill {
                 .filter(claim -> !workload.files().containsKey(claim))
                 .distinct()
                 .forEach(claim -> statements.unknown(WorkloadMessage.PVC_WITHOUT_BACKUP, claim));
+    }
+
+    private static boolean hasServer(StoredWorkload workload, List<StoredDatabase> databases) {
+        return workload.images().findAny().isPresent()
+                || databases.stream().anyMatch(database -> database.kind() != DatabaseKind.SQLITE)
+                || workload.files().values().stream()
+                        .flatMap(backup -> backup.summary().database().stream())
+                        .anyMatch(product -> !DatabaseKind.isEmbedded(product));
+    }
+
+    /**
+     * Restores the files into a namespace of their own, and runs a plan on them. No later plan gets files that this one has changed.
+     *
+     * @return the plan to try next
+     */
+    private Optional<DrillPlan> start(DrillPlan plan, Duration limit, boolean isPatient, Statements statements) {
+        StoredWorkload workload = plan.workload();
+        try (DrillNamespace copy = new DrillNamespace(context, plan, limit, statements)) {
+            long begun = System.nanoTime();
+            copy.create(workload.bytes());
+            workload.files().forEach(copy::fill);
+            Duration took = Duration.ofNanos(System.nanoTime() - begun);
+            Duration whole = Collections.max(List.of(MIN_START_LIMIT, took));
+            Optional<Problem> whyNotStarted = plan.starts() ? Optional.empty() : workload.whyNotRun();
+            try {
+                copy.start(new DataCheck.Limits(whole, isPatient ? whole : shortLimit(workload)))
+                        .ofFiles();
+                imagesWithoutPull.addAll(copy.imagesWithoutPull());
+            } catch (Problem problem) {
+                Optional<DrillPlan> next = plan.after(problem);
+                if (next.isPresent()) {
+                    return next;
+                }
+                if (!DrillPod.isFailedStart(problem)) {
+                    throw problem;
+                }
+                whyNotStarted = Optional.of(problem);
+            }
+            if (whyNotStarted.isPresent()) {
+                statements.restored(workload.bytes(), took);
+                statements.stopped(whyNotStarted.get());
+            } else {
+                statements.started(WorkloadMessage.FILES_STARTED, workload.bytes(), took, !plan.runsApplication());
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** A time beyond the long limit is that of an outage, and not of its start. */
+    private static Duration shortLimit(StoredWorkload workload) {
+        Duration usual = workload.timeToGetReady();
+        return usual.compareTo(MIN_START_LIMIT) > 0
+                ? SHORT_START_LIMIT
+                : Collections.max(List.of(SHORT_START_LIMIT, usual.multipliedBy(USUAL_TIME_FACTOR)));
     }
 
     /** An entry point would fill an empty directory, and the application would look healthy. */
@@ -185,8 +232,7 @@ public final class WorkloadDrill {
                     WorkloadMessage.BACKUP_IS_EMPTY,
                     String.join(", ", workload.files().keySet()));
         }
-        workload.mainContainers().stream()
-                .flatMap(container -> Database.ofImage(Pods.imageName(container)).stream())
+        workload.images()
                 .filter(image ->
                         image.hasOwnMethod() && databases.stream().noneMatch(found -> found.kind() == image.kind()))
                 .findFirst()
@@ -195,23 +241,20 @@ public final class WorkloadDrill {
                 });
     }
 
-    private static void requireOwnProgram(StoredWorkload workload) {
-        if (workload.needsOperator()) {
-            throw new Problem(ExitCode.REFUSED, WorkloadMessage.NEEDS_OPERATOR);
-        }
-    }
-
     private void loadDump(StoredWorkload workload, LoadableDump dump, Duration limit, Statements statements) {
-        requireOwnProgram(workload);
-        try (DrillNamespace copy = new DrillNamespace(context, workload, Optional.empty(), limit, statements)) {
+        statements.awaitCheck();
+        workload.whyNotRun().ifPresent(problem -> {
+            throw problem;
+        });
+        try (DrillNamespace copy = new DrillNamespace(context, DrillPlan.forDump(workload), limit, statements)) {
             long begun = System.nanoTime();
             copy.create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
             var took = new AtomicReference<>(Duration.ZERO);
-            copy.start(MIN_START_LIMIT).ofDump(dump, container -> {
+            copy.start(new DataCheck.Limits(MIN_START_LIMIT, MIN_START_LIMIT)).ofDump(dump, container -> {
                 dump.load(PodExec.of(api.live()), container, (_, _) -> {});
                 took.set(Duration.ofNanos(System.nanoTime() - begun));
             });
-            statements.started(WorkloadMessage.DUMP_LOADED, dump.bytes(), Objects.requireNonNull(took.get()));
+            statements.started(WorkloadMessage.DUMP_LOADED, dump.bytes(), Objects.requireNonNull(took.get()), false);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells which Pods use a PVC, and in which state they are. */
@@ -82,6 +83,14 @@ public final class Pods {
         return Stream.concat(
                 pod.at("/spec/containers").valueStream(),
                 pod.at("/spec/initContainers").valueStream());
+    }
+
+    /** What the kubelet has reported about a container or init container. */
+    public static Optional<JsonNode> status(JsonNode pod, JsonNode container) {
+        return Stream.of("containerStatuses", "initContainerStatuses")
+                .flatMap(list -> pod.path("status").path(list).valueStream())
+                .filter(status -> status.path("name").equals(container.path("name")))
+                .findFirst();
     }
 
     /** The name of a container's image, without its registry, path, tag and digest. */

@@ -1,12 +1,30 @@
 # shellcheck shell=sh
 # Precedes the script of each product. That runs in the container of a database, and logs in as its administrator with what the container
 # has. Passwords are never arguments. See docs/design/pause.md. Arguments: ACTION [ARGUMENT...]
+# The action "start DIRECTORY WORD..." starts the server by itself for a drill, with its socket in $JANGADA_SOCKETS and without passwords.
+# Of the words of the original command, it takes those that are needed to read the files.
 set -u
 
 # refuse CODE DETAIL   Nothing was changed. Refusal.java defines the codes, and words them.
 refuse() {
   printf '%s\n' "$2" >&2
   exit "$1"
+}
+
+# Ends a drill's check with the output of a program. Database.damage decides whether that is about the data.
+check_failed() {
+  printf '%s\n' "$1" | head -n 200
+  printf '%s\n' "$1" | head -n 2 >&2
+  exit 1
+}
+
+# Ends a drill's check unless the directory $1 is one of the others, or there are no others.
+require_directory() {
+  used=$1
+  shift
+  # shellcheck disable=SC3013 # dash, bash and BusyBox have it.
+  for restored in "${@:-$used}"; do [ ! "$restored" -ef "$used" ] || return 0; done
+  exit "$OTHER_DATABASE"
 }
 
 # DumpContent turns this line into a warning.

@@ -5,8 +5,13 @@
 run_mongo() {
   user=$(first_of MONGO_INITDB_ROOT_USERNAME MONGODB_ROOT_USER)
   password=$(first_of MONGO_INITDB_ROOT_PASSWORD MONGODB_ROOT_PASSWORD | sed "s/'/''/g")
-  [ -z "$password" ] || set -- "$@" --username="${user:-root}" --authenticationDatabase=admin --config=/dev/fd/4
-  { log=$("$@" --port="${MONGODB_PORT_NUMBER:-27017}" --archive 2>&1 >&3); } 3>&1 4<<END
+  if [ -n "${JANGADA_SOCKETS-}" ]; then
+    set -- "$@" --uri="mongodb://$(echo "$JANGADA_SOCKETS/mongodb.sock" | sed 's|/|%2F|g')/"
+  else
+    set -- "$@" --port="${MONGODB_PORT_NUMBER:-27017}"
+    [ -z "$password" ] || set -- "$@" --username="${user:-root}" --authenticationDatabase=admin --config=/dev/fd/4
+  fi
+  { log=$("$@" --archive 2>&1 >&3); } 3>&1 4<<END
 password: '$password'
 END
 }
@@ -31,9 +36,27 @@ case $1 in
     ;;
   check) program mongorestore >/dev/null ;;
   load) load "$2" into_mongo "$3" ;;
+  start)
+    directory=$2
+    program mongod >/dev/null
+    for word; do
+      shift
+      case $word in
+        --enableEncryption | --encryption*=* | --relaxPermChecks | --directoryperdb | --wiredTiger*=* | --wiredTigerDirectoryForIndexes)
+          set -- "$@" "$word"
+          ;;
+      esac
+    done
+    set -- mongod "$@" --dbpath="$directory" --bind_ip="$JANGADA_SOCKETS/mongodb.sock" --nounixsocket --setParameter=ttlMonitorEnabled=false
+    # A member of a replica set has its last writes only in its oplog. A server without one refuses the option, and changes nothing.
+    "$@" --setParameter=recoverFromOplogAsStandalone=true
+    exec "$@"
+    ;;
   drill)
     # Reads every document.
     program mongodump >/dev/null
+    # The client would wait for half a minute.
+    [ -z "${JANGADA_SOCKETS-}" ] || [ -S "$JANGADA_SOCKETS/mongodb.sock" ] || refuse "$SERVER_NOT_ANSWERING" "$JANGADA_SOCKETS/mongodb.sock"
     run_mongo mongodump >/dev/null || {
       last=$(printf '%s\n' "$log" | tail -n 1)
       case $log in
@@ -42,7 +65,8 @@ case $1 in
       esac
       mongo_failed
     }
-    printf '%s\n' "$log" | sed -n -e '/done dumping \(admin\|config\)\./d' -e 's/.*done dumping .* (\([0-9]*\) documents\{0,1\})$/\1/p'
+    # shellcheck disable=SC2016 # Since version 100.16, names are in backquotes.
+    printf '%s\n' "$log" | sed -n -e '/done dumping `\{0,1\}\(admin\|config\)\./d' -e 's/.*done dumping .* (\([0-9]*\) documents\{0,1\})$/\1/p'
     ;;
   *) exit 2 ;;
 esac

@@ -3,6 +3,7 @@
 
 # The largest max_allowed_packet of MySQL and MariaDB. Their programs default to 16 or 24 MiB.
 MYSQL_MAX_PACKET=1073741824
+NOT_DAMAGE='unknown storage engine| is encrypted| keyring|master key|lock wait|was interrupted|out of memory'
 
 log_in_to_mysql() {
   client=$(program mariadb mysql) || exit
@@ -11,16 +12,15 @@ log_in_to_mysql() {
   unset MYSQL_HOST MARIADB_HOST
   for MYSQL_PWD in "$(first_of MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD MARIADB_MASTER_ROOT_PASSWORD MYSQL_MASTER_ROOT_PASSWORD)" "$current" ''; do
     export MYSQL_PWD
-    answer=$("$client" -u root -e 'SELECT 1' 2>&1 </dev/null) && return
+    answer=$(echo 'SELECT 1' | ask_mysql 2>&1) && return
+    # A server that comes up now would deny the next password, and seem to deny all.
+    case $answer in *'Access denied'*) ;; *) refuse "$SERVER_NOT_ANSWERING" "$answer" ;; esac
   done
-  case $answer in
-    *'Access denied'*) refuse "$LOGIN_DENIED" "$answer" ;;
-    *) refuse "$SERVER_NOT_ANSWERING" "$answer" ;;
-  esac
+  refuse "$LOGIN_DENIED" "$answer"
 }
 
 ask_mysql() {
-  "$client" -u root --batch --raw --skip-column-names
+  "$client" ${JANGADA_SOCKETS:+--no-defaults "--socket=$JANGADA_SOCKETS/mysql.sock"} -u root --batch --raw --skip-column-names
 }
 
 # A row can be longer in a dump than the server's max_allowed_packet; $1 is what this dump needs. A session keeps the limit with which
@@ -74,6 +74,24 @@ case $1 in
     log_in_to_mysql
     load "$2" into_mysql "$3"
     ;;
+  start)
+    directory=$2 sockets=$JANGADA_SOCKETS PATH=$PATH:/usr/sbin:/usr/libexec
+    server=$(program mariadbd mysqld) || exit
+    for word; do
+      shift
+      case $word in
+        --no-defaults | --defaults-*file=* | --lower?case*=* | --innodb*=* | --*plugin?load*=* | --keyring*=* | --file?key*=*) set -- "$@" "$word" ;;
+      esac
+    done
+    # After a crash, the binary log decides which of the prepared transactions were committed.
+    for index in "$directory"/*.index; do
+      case ${index##*/} in '*.index' | *relay*) ;; *) set -- "$@" --log-bin="${index%.index}" --server-id=1 ;; esac
+    done
+    [ "$(id -u)" != 0 ] || set -- "$@" --user=root
+    exec "$server" "$@" --datadir="$directory" --socket="$sockets/mysql.sock" --pid-file="$sockets/mysql.pid" --tmpdir="$sockets" \
+      --skip-networking --skip-grant-tables --skip-log-error --loose-wsrep-provider=none --loose-wsrep-on=OFF --loose-skip-slave-start \
+      --loose-skip-replica-start --loose-group-replication-start-on-boot=OFF --loose-persisted-globals-load=OFF --loose-mysqlx=OFF
+    ;;
   drill)
     # Further arguments are the data directories in the backup.
     shift
@@ -82,18 +100,20 @@ case $1 in
     [ -z "$socket" ] || export MYSQL_UNIX_PORT="$socket"
     log_in_to_mysql
     directory=$(echo 'SELECT @@datadir' | ask_mysql) || exit
-    found=
-    # shellcheck disable=SC3013 # dash, bash and BusyBox have it.
-    for restored in "${@:-$directory}"; do [ ! "$restored" -ef "$directory" ] || found=yes; done
-    [ -n "$found" ] || exit "$OTHER_DATABASE"
+    require_directory "$directory" "$@"
     statements=$(ask_mysql <<'END'
 SELECT CONCAT('CHECK TABLE ', name, '; SELECT COUNT(*) FROM ', name, ';')
 FROM (SELECT CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`') AS name FROM information_schema.tables
   WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') AND table_schema NOT IN ('mysql', 'sys', 'performance_schema')) AS found
 END
     ) || exit
-    result=$(printf '%s\n' "$statements" | ask_mysql) || exit
-    ! printf '%s\n' "$result" | grep -i -m 2 '[[:space:]]check[[:space:]]error[[:space:]]' >&2 || exit 1
+    result=$(printf '%s\n' "$statements" | ask_mysql 2>&1) || result="$result
+ERROR"
+    if errors=$(printf '%s\n' "$result" | grep -iE '^ERROR|[[:space:]]check[[:space:]]error[[:space:]]'); then
+      # CHECK TABLE calls a table corrupt whenever it cannot open it.
+      ! reason=$(printf '%s\n' "$result" | grep -iE -m 1 "$NOT_DAMAGE") || refuse "$FILE_NOT_OPENED" "$reason"
+      check_failed "$errors"
+    fi
     printf '%s\ncheck CHECK TABLE\n' "$result"
     ;;
   *) exit 2 ;;

@@ -50,13 +50,15 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
 }
 
-# Prints the rows of each table of each database. A scan of the table itself also reads its pages.
+# Prints the rows of each table of each database. A scan of the table itself also reads its pages. A standby cannot read unlogged tables.
 count_postgres() {
-  ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate' | while IFS= read -r PGDATABASE; do
+  databases=$(ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate') || return
+  printf '%s\n' "$databases" | while IFS= read -r PGDATABASE; do
     export PGDATABASE
-    psql -X -w -qAt --set=ON_ERROR_STOP=1 <<'END' || exit
+    psql -X -w -qAt --set=ON_ERROR_STOP=1 --set=VERBOSITY=verbose <<'END' || exit
 SET enable_indexonlyscan = off;
-SELECT format('SELECT count(*) FROM ONLY %s', oid::regclass) FROM pg_class WHERE relkind = 'r' AND relpersistence <> 't'
+SELECT format('SELECT count(*) FROM ONLY %s', oid::regclass) FROM pg_class WHERE relkind = 'r'
+  AND (relpersistence = 'p' OR relpersistence = 'u' AND NOT pg_is_in_recovery())
   AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \gexec
 END
   done
@@ -83,14 +85,25 @@ case $1 in
     load "$2" into_postgres ''
     ;;
   start)
-    # Starts the data directory $2 of an operator by itself, with a socket in $PGHOST.
-    version=$(cat "$2/PG_VERSION")
-    PATH=/usr/lib/postgresql/$version/bin:/usr/pgsql-$version/bin:$PATH
-    rm -f "$2/standby.signal" "$2/postmaster.pid"
-    chmod 700 "$2"
+    directory=$2 settings=$2/postgresql.conf libraries=
+    PATH=/usr/lib/postgresql/$(cat "$2/PG_VERSION")/bin:/usr/pgsql-$(cat "$2/PG_VERSION")/bin:$PATH
+    program postgres >/dev/null
+    for word; do
+      case $word in
+        *config[_-]file=*) settings=${word#*=} ;;
+        *shared[_-]preload[_-]libraries=*) libraries=${word#*=} ;;
+      esac
+    done
+    # Bitnami's entry point writes the settings anew at each start. The files may have replication slots and prepared transactions.
+    if [ ! -r "$settings" ]; then
+      settings=$PGHOST/postgresql.conf libraries=${libraries:-${POSTGRESQL_SHARED_PRELOAD_LIBRARIES-}}
+      printf '%s\n' 'wal_level = logical' 'max_replication_slots = 100' 'max_prepared_transactions = 100' >"$settings"
+    fi
+    (cd "$directory" && rm -f standby.signal recovery.signal recovery.conf postmaster.pid && chmod 700 .)
     echo 'local all all trust' >"$PGHOST/hba.conf"
-    exec postgres -D "$2" -c hba_file="$PGHOST/hba.conf" -c unix_socket_directories="$PGHOST" -c port="$PGPORT" -c listen_addresses= \
-      -c ssl=off -c archive_mode=off -c synchronous_standby_names= -c logging_collector=off -c log_destination=stderr
+    exec postgres -D "$directory" -c data_directory="$directory" -c config_file="$settings" -c hba_file="$PGHOST/hba.conf" \
+      -c unix_socket_directories="$PGHOST" -c port="$PGPORT" -c listen_addresses= -c ssl=off -c archive_mode=off -c synchronous_standby_names= \
+      -c logging_collector=off -c log_destination=stderr -c lc_messages=C -c fsync=off ${libraries:+-c "shared_preload_libraries=$libraries"}
     ;;
   drill)
     # Further arguments are the system identifiers in the backup.
@@ -102,10 +115,10 @@ case $1 in
     count_postgres &
     if command -v pg_amcheck >/dev/null &&
       [ "$(ask_postgres "SELECT NOT pg_is_in_recovery() FROM pg_available_extensions WHERE name = 'amcheck'")" = t ]; then
-      damage=$(pg_amcheck --all --install-missing --no-password 2>&1 </dev/null) || {
+      # Only verbose errors have their codes.
+      report=$(pg_amcheck --all --install-missing --no-password --verbose 2>&1 </dev/null) || {
         wait
-        printf '%s\n' "$damage" | head -n 2 >&2
-        exit 1
+        check_failed "$(printf '%s\n' "$report" | sed -E '/^pg_amcheck: (checking|including|in database) /d')"
       }
       echo 'check pg_amcheck'
     fi

@@ -5,6 +5,12 @@
 ask_sqlite() {
   if command -v sqlite3 >/dev/null; then
     sqlite3 -batch -bail -init /dev/null -cmd '.timeout 30000' "$1"
+  elif ! command -v python3 >/dev/null; then
+    # shellcheck disable=SC2016 # These are PHP's variables.
+    php -r 'try {
+      $database = new PDO("sqlite:$argv[1]", null, null, [PDO::ATTR_ERRMODE => PDO::ERRMODE_EXCEPTION, PDO::ATTR_TIMEOUT => 30]);
+      foreach (array_filter(file("php://stdin"), "trim") as $line) foreach ($database->query($line) as $row) echo $row[0], "\n";
+    } catch (Throwable $error) { echo $error->getMessage(), "\n"; exit(1); }' -- "$1"
   else
     python3 -c '
 import sqlite3, sys
@@ -21,17 +27,17 @@ except sqlite3.Error as error:
 # A lock, or an extension that only the application has, says nothing about the file.
 sqlite_failed() {
   case $1 in *'is locked'* | *'no such '* | *'unknown function'* | *'unable to open'* | *readonly*) refuse "$FILE_NOT_OPENED" "$1" ;; esac
-  printf '%s\n' "$1" | head -n 3 >&2
-  exit 1
+  check_failed "$1"
 }
 
 case $1 in
   drill)
-    program sqlite3 python3 >/dev/null
+    program sqlite3 python3 php >/dev/null
     [ -s "$2" ] || exit "$OTHER_DATABASE"
-    result=$(echo 'PRAGMA integrity_check;' | ask_sqlite "$2" 2>&1)
-    [ "$result" = ok ] || sqlite_failed "$result"
-    result=$(ask_sqlite "$2" 2>&1 <<'END'
+    result=$(echo 'PRAGMA integrity_check;' | ask_sqlite "$2" 2>&1) || sqlite_failed "$result"
+    # The runtime of the client may print warnings first.
+    [ "$(printf '%s\n' "$result" | tail -n 1)" = ok ] || check_failed "integrity_check: $(printf '%s\n' "$result" | head -n 3 | tr '\n' ' ')"
+    result=$(ask_sqlite "$2" <<'END'
 SELECT 'SELECT count(*) FROM "' || replace(name, '"', '""') || '";' FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND rootpage > 0;
 END
     ) || sqlite_failed "$result"

@@ -88,7 +88,8 @@ class DatabaseTest {
         for (String program : List.of("sh", "sed", "head")) {
             Files.createSymbolicLink(bin.resolve(program), Path.of("/bin", program));
         }
-        var commands = new ArrayList<>(List.of(Sqlite.DRILL_SCRIPT.command("drill", "app.db")));
+        var commands = new ArrayList<>(
+                List.of(Sqlite.DRILL_SCRIPT.command("drill", "app.db"), new Redis().checkCommand(List.of())));
         DatabaseServer.all()
                 .forEach(server -> Stream.of("check", "drill", server instanceof DumpedServer ? "dump" : "session")
                         .map(server.script()::command)
@@ -105,7 +106,7 @@ class DatabaseTest {
             var problem =
                     new Problem(ExitCode.REFUSED, DatabaseMessage.LOAD_REFUSED, "shop/db-0", Refusal.reason(result));
             assertThat(Refusal.of(problem)).contains(Refusal.PROGRAM_MISSING);
-            assertThat(problem.in(Locale.of("pt", "BR"))).matches(".* destes programas: \\w+(, \\w+)?[.]");
+            assertThat(problem.in(Locale.of("pt", "BR"))).matches(".* destes programas: [\\w-]+(, [\\w-]+)*[.]");
         }
     }
 }

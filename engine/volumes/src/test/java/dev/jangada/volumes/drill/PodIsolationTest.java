@@ -3,6 +3,7 @@ package dev.jangada.volumes.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -28,8 +29,12 @@ class PodIsolationTest {
             volumeDevices    | 'containers': [{'volumeDevices': [{}]}]
             nvidia.com/gpu   | 'containers': [{'resources': {'limits': {'cpu': '1', 'nvidia.com/gpu': '1'}}}]
             """)
-    void whatLeadsToTheNodeOrToExistingDataIsNamed(String field, String spec) throws IOException {
-        assertThat(PodIsolation.obstacle(pod(spec))).contains(field);
+    void whatLeadsToTheNodeOrToExistingDataIsNamedAndCanBeRemoved(String field, String spec) throws IOException {
+        var pod = (ObjectNode) pod(spec);
+        assertThat(PodIsolation.obstacle(pod)).contains(field);
+
+        PodIsolation.confine(pod);
+        assertThat(PodIsolation.obstacle(pod)).isEmpty();
     }
 
     @Test

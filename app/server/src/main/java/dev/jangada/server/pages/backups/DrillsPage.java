@@ -187,7 +187,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                 workloads.stream().map(workload -> {
                     Mark mark = switch (workload.state()) {
                         case PASSED -> Mark.OK;
-                        case STARTED -> Mark.PARTIAL;
+                        case STARTED, RESTORED -> Mark.PARTIAL;
                         case FAILED -> Mark.BAD;
                         case NOT_CHECKED, GONE -> Mark.UNKNOWN;
                     };
@@ -196,7 +196,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                             rowHead(workload.name()),
                             td(mark.with(workload.state().title())),
                             td(start.map(known -> format.dayAndTime(known.time()))),
-                            tag("td.num.wide", start.map(known -> format.took(known.restore()))),
+                            tag("td.num.wide", workload.restore().map(format::took)),
                             tag(
                                     "td.num.wide",
                                     start.stream()
