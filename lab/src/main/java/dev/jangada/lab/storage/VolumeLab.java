@@ -159,6 +159,12 @@ public final class VolumeLab implements AutoCloseable {
         importImage("databases-image");
     }
 
+    /** The same, and {@code lab.test/applications:1} with Redis, RabbitMQ, MySQL, Gitea and WordPress. */
+    public void installApplications() {
+        installDatabases();
+        importImage("applications-image");
+    }
+
     /** Makes the image in an archive of this machine available on all nodes. */
     public void importImage(Path archive) throws IOException {
         byte[] image = Files.readAllBytes(archive);
