@@ -157,12 +157,11 @@ final class AttachedDisksTest {
 
     @Test
     void aDrillPassesAndItsCopyReachesNothing(@TempDir Path folder) throws IOException {
+        // The lab's image skips the flush of initdb, so the snapshot has empty files unless the backup flushes.
         var database = new Postgres(lab, "drilled");
         lab.apply("drilled", Postgres.manifest("rbd-xfs").replace("periodSeconds: 2", "periodSeconds: 10"));
         lab.awaitReady("drilled", Postgres.POD);
         database.query("CREATE TABLE orders AS SELECT generate_series(1, 5000) AS id");
-        // The lab's image skips the flush of initdb, and a snapshot has only what is on the disk.
-        lab.exec("drilled", Postgres.POD, "sync");
         String reachesTheNode = "echo | nc -w 20 " + node.address() + " 22 | grep SSH";
         assertThat(lab.exec("drilled", Postgres.POD, reachesTheNode)).contains("OpenSSH");
         lab.kubectl(

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pause implements AutoCloseable {
 
-    private static final String SCRIPT_TEXT = HostScript.text(Pause.class, "pause.sh");
+    private static final String SCRIPT_TEXT = Flush.FUNCTION + HostScript.text(Pause.class, "pause.sh");
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
     /** Few hosts stage faster, so more data is not even rehearsed. */
@@ -80,6 +80,7 @@ public final class Pause implements AutoCloseable {
     private final List<Staged> staged = new ArrayList<>();
     private Staged last = new Staged(0, "", new Staged.Range(0, 0), new Staged.Range(0, 0));
     private List<Directory> directories = List.of();
+    private String flushed = "";
     private Optional<Problem> failure = Optional.empty();
     private volatile Phase phase = Phase.REHEARSING;
     private Duration length = Duration.ZERO;
@@ -98,6 +99,11 @@ public final class Pause implements AutoCloseable {
         this.groups = groups;
         this.budget = budget.time();
         this.advice = budget.advice();
+    }
+
+    /** Lets the host {@link Flush} some file systems as soon as their writers are frozen. Call it before the rehearsal. */
+    public void flush(String mountPoints) {
+        flushed = mountPoints;
     }
 
     /** How long the processes were frozen, even if the pause failed. Zero if they were not, or if the host did not report it. */
@@ -157,6 +163,7 @@ public final class Pause implements AutoCloseable {
                 Integer.toString(pauses),
                 groups.parent(),
                 String.join(" ", groups.members()),
+                flushed,
                 RemoteScript.SCRIPT_TEXT));
         directories.forEach(directory -> words.addAll(directory.remote().stagingArguments(directory.since())));
         running = Background.start(() -> {

@@ -1,11 +1,11 @@
 # shellcheck shell=sh disable=SC2016 # Quoted programs are expanded by the shell that runs them.
-# Freezes control groups, stages what has changed in some directories, and thaws. See docs/design/pause.md.
-# Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PAUSES PARENT MEMBERS TREE_SH, then seven for each directory. The times are in seconds.
+# Freezes control groups, stages what has changed in some directories, and thaws. See docs/design/pause.md. flush.sh comes first.
+# Arguments: BUDGET REHEARSAL_LIMIT OTHER_WORK PAUSES PARENT MEMBERS FLUSHED TREE_SH, then seven for each directory. The times are in seconds.
 # OTHER_WORK is how long Jangada works during the pause, or "none". PAUSES is how many of these scripts share the free space.
 # Each line of the output is an event for Pause.java. It answers "ready" with "go", and ends its own work with "continue".
 set -u
-budget=$1 rehearsal_limit=$2 other_work=$3 pauses=$4 parent=$5 members=$6 tree=$7
-shift 7
+budget=$1 rehearsal_limit=$2 other_work=$3 pauses=$4 parent=$5 members=$6 flushed=$7 tree=$8
+shift 8
 PATH=$PATH:/usr/sbin:/sbin
 exec 3>&1
 
@@ -131,6 +131,9 @@ fi
 patience=$(awk -v budget="$budget" -v staging=$took -v other="$other_work" \
   'BEGIN { other *= 1000; printf "%.0f", 1000 * budget - (staging > other ? staging : other) }')
 
+# This leaves little for the flush within the pause.
+flush 30 "$flushed" >/dev/null 2>&1 7<&-
+
 # Other nodes may still be rehearsing. Empty lines are heartbeats.
 echo ready
 while line=$(timeout 90 sh -c 'read -r line && echo "$line"') && [ -z "$line" ]; do :; done
@@ -153,6 +156,7 @@ await_freeze() {
 # shellcheck disable=SC2086 # The names of these groups have no spaces.
 outcome=$({
   await_freeze || exit
+  flush "$budget" "$flushed" >/dev/null 2>&1 7<&-
   echo frozen >&3
   errors=$(stage "$budget" "$@" 2>&1 >&3)
   code=$?

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,6 +56,7 @@ final class PauseAttempt implements AutoCloseable {
             throw replaced(target);
         }
         this.pause = new Pause(run.hosts().connect(target.node()).root(), target.groups(), target.budget());
+        pause.flush(snapshots.keySet().stream().map(VolumeCopy::mountPoints).collect(Collectors.joining("|")));
         try {
             pause.rehearse(
                     files.stream().map(VolumeCopy::forPause).toList(),

@@ -9,6 +9,7 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
+import dev.jangada.filetree.remote.Flush;
 import dev.jangada.filetree.remote.Pause;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.kube.model.KubeObject;
@@ -168,12 +169,35 @@ final class VolumeCopy implements AutoCloseable {
             var start = new Start(run.clock().instant(), users, VolumeMethod.SNAPSHOT, hooks.withHooks());
             snapshot = new Taken(new SnapshotClone(run, claim), start);
             try (hooks) {
+                flush(users);
                 snapshot.csi().take(planned.snapshotClass().orElseThrow());
             } catch (Problem problem) {
                 giveUpSnapshot(start, problem);
             }
         }
         return hasSnapshot();
+    }
+
+    /** Where the kubelet mounts a CSI volume for its Pods, as a regular expression. */
+    String mountPoints() {
+        return "/volumes/kubernetes.io~csi/" + planned.volume().name() + "/mount$";
+    }
+
+    /** A node that cannot be reached does not prevent the snapshot, which another node can read. */
+    private void flush(List<ObjectNode> users) {
+        List<String> nodes = users.stream()
+                .filter(pod -> Pods.isRunning(pod) && Pods.mayWrite(pod, VolumeApi.name(claim)))
+                .map(Pods::node)
+                .distinct()
+                .toList();
+        // Several nodes do not write to one disk.
+        if (nodes.size() == 1 && !planned.source().isBlock()) {
+            try {
+                Flush.run(run.hosts().connect(nodes.getFirst()).root(), mountPoints());
+            } catch (Problem problem) {
+                var _ = PodCopy.unlessInterrupted(problem);
+            }
+        }
     }
 
     /** Prepares another snapshot. It is taken by {@link SnapshotClone#take}, and counts after {@link #replaceSnapshot}. */
@@ -193,6 +217,7 @@ final class VolumeCopy implements AutoCloseable {
         if (hasSnapshot()) {
             SnapshotClone another = newSnapshot();
             try {
+                flush(mounts.users(planned.users()));
                 another.take(planned.snapshotClass().orElseThrow());
             } catch (RuntimeException e) {
                 another.close();
