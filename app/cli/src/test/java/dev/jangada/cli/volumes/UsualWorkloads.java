@@ -40,6 +40,7 @@ record UsualWorkloads(VolumeLab lab) {
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("usual-workloads.yaml"))) {
             Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
                             .replace("${etcd}", etcd)
+                            .replaceAll("(?m)^    image: .*", "$0\n    imagePullPolicy: Never")
                             .replace("${table}", SQLITE_TABLE)
                             .replace(
                                     "${restricted}",
