@@ -5,7 +5,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.Pods;
 import java.util.Comparator;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,8 +25,8 @@ final class SecretMask {
             "(?i)(://[^\\s/:@]{0,100}:)[^\\s/]{1,200}(?=@)|((?:passw(?:or)?d|secret|token|api_?key)\"?(?:=|\": ?)\"?)[^\\s\"&,;]+");
 
     /** Longer values first, because one may contain another. */
-    private final SortedSet<String> values =
-            new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    private final NavigableSet<String> values =
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     void hide(Stream<String> secrets) {
         secrets.filter(value -> value.length() >= MIN_LENGTH).forEach(values::add);
