@@ -564,9 +564,9 @@ final class WorkloadDrillTest {
         run("backup", "create", "--volumes");
         run("backup", "drill", "--workloads=two");
         assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "passed: files-started");
-        assertThat(lastDrill().at("/workloads/0/rows").asInt())
+        assertThat(lastDrill().path("workloads").findValuesAsText("rows"))
                 .as("each has started by itself")
-                .isEqualTo(2);
+                .containsExactly("2");
 
         lab.kubectl("annotate", "pod", "two", "-n", "two", "jangada.dev/drill-check=true");
         run("backup", "create", "--volumes");

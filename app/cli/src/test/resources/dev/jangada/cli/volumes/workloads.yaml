@@ -128,7 +128,11 @@ items:
           terminationGracePeriodSeconds: 1
           hostNetwork: true
           containers:
-            - {name: agent, image: "lab.test/shell:1", imagePullPolicy: Never, volumeMounts: [{name: data, mountPath: /data}]}
+            - name: agent
+              image: lab.test/shell:1
+              imagePullPolicy: Never
+              command: [sh, -c, 'echo seen >/data/devices; exec sleep 86400']
+              volumeMounts: [{name: data, mountPath: /data}]
       volumeClaimTemplates: *claims
 ---
 apiVersion: v1
