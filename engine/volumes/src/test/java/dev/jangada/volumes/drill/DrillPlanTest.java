@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Which containers a drill runs. */
 class DrillPlanTest {
 
-    private static final Problem EXITED = new Problem(ExitCode.FAILED, WorkloadMessage.CONTAINER_EXITED, "db", 1);
     private static final String SPEC = """
             'initContainers': [{'name': 'wait'}],
             'containers': [
@@ -26,6 +25,8 @@ class DrillPlanTest {
               {'name': 'db', 'image': 'postgres:17', 'args': ['-c', 'shared_preload_libraries=$(LIBRARIES)'], 'readinessProbe': {},
                'volumeMounts': [{'name': 'data', 'mountPath': '/data'}]}],
             'volumes': [{'name': 'data', 'persistentVolumeClaim': {'claimName': 'data-0'}}, {'name': 'token', 'secret': {}}]""";
+
+    private final Problem exited = new Problem(ExitCode.FAILED, WorkloadMessage.CONTAINER_EXITED, "db", 1);
 
     private static ObjectNode pod(String spec) throws IOException {
         return (ObjectNode) Json.mapper()
@@ -57,9 +58,9 @@ class DrillPlanTest {
         assertThat(server.has("readinessProbe")).isFalse();
         assertThat(plan.pod().at("/spec/volumes").findValues("secret")).isEmpty();
 
-        DrillPlan next = plan.after(EXITED).orElseThrow();
+        DrillPlan next = plan.after(exited).orElseThrow();
         assertThat(containers(next.pod())).containsExactly("agent", "db", "wait");
-        assertThat(next.after(EXITED)).isEmpty();
+        assertThat(next.after(exited)).isEmpty();
     }
 
     @Test
@@ -82,7 +83,7 @@ class DrillPlanTest {
 
         assertThat(containers(plan.pod())).containsExactly("db", "jangada-check-0");
         assertThat(PodIsolation.obstacle(plan.pod())).isEmpty();
-        assertThat(plan.after(EXITED)).isEmpty();
+        assertThat(plan.after(exited)).isEmpty();
         assertThat(containers(plan(pod(SPEC + ", 'runtimeClassName': 'gvisor'"), server, file)
                         .pod()))
                 .isEmpty();
