@@ -502,7 +502,7 @@ final class WorkloadDrillTest {
         lab.deleteNamespace("rough");
     }
 
-    /** Stands in for a controller that puts a Secret into every new namespace. */
+    /** Imitates a controller that puts a Secret into every new namespace. */
     private boolean copyIntoEachDrill(String secret, Set<String> copied) {
         var seen = new HashSet<String>();
         while (true) {

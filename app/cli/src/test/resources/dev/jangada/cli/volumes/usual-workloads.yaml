@@ -42,7 +42,7 @@ containers:
     volumeMounts: [{name: data, mountPath: /bitnami/postgresql}, {name: scratch, mountPath: /tmp}]
 ---
 # StatefulSet spilo 1
-# Zalando's operator. It starts as root, and has no probes. The loop stands in for Patroni, which waits for the API.
+# Zalando's operator. It starts as root, and has no probes. The loop is a stand-in for Patroni, which waits for the API.
 securityContext: {runAsUser: 0, runAsGroup: 0}
 containers:
   - name: postgres
@@ -261,7 +261,7 @@ containers:
     volumeMounts: [{name: data, mountPath: /data}, {name: scratch, mountPath: /tmp}]
 ---
 # Deployment nextcloud 1
-# Nextcloud's chart with SQLite. A PHP page stands in for it. Its image has no other client for SQLite.
+# Nextcloud's chart with SQLite. A PHP page is a stand-in for it. Its image has no other client for SQLite.
 securityContext: {fsGroup: 33}
 containers:
   - name: nextcloud
@@ -281,7 +281,7 @@ containers:
       - {name: data, mountPath: /var/www/html/data, subPath: data}
 ---
 # Deployment grafana 1
-# Grafana's chart. A script stands in for it, and reads its database once. Its image has no client for SQLite.
+# Grafana's chart. A script is a stand-in for it, and reads its database once. Its image has no client for SQLite.
 securityContext: {runAsUser: 472, runAsGroup: 472, fsGroup: 472}
 initContainers:
   - name: init-chown-data
@@ -313,7 +313,7 @@ containers:
     volumeMounts: [{name: data, mountPath: /data}]
 ---
 # StatefulSet home-assistant 1
-# pajikos's chart, with the network of the host, as for the discovery of devices. A script stands in for it, and also replaces a damaged file.
+# pajikos's chart, with the network of the host, as for the discovery of devices. A script is a stand-in for it, and also replaces a damaged file.
 hostNetwork: true
 containers:
   - name: home-assistant

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class PodLog {
 
     /** Databases print hundreds of lines of stack traces and pages after the reason for a crash. */
-    private static final int LINES = 1000;
+    private static final int MAX_TAIL_LINES = 1000;
 
     private static final int MAX_BYTES = 4 << 20;
 
@@ -24,7 +24,7 @@ public final class PodLog {
                         ResourcePath.encoded(container.namespace()),
                         ResourcePath.encoded(container.pod()),
                         ResourcePath.encoded(container.name()),
-                        LINES,
+                        MAX_TAIL_LINES,
                         MAX_BYTES);
         try {
             return Optional.of(new String(cluster.client().fetch(path, "*/*", RetryMode.ONCE), StandardCharsets.UTF_8));
