@@ -69,5 +69,6 @@ public enum TreeMessage implements Message {
     PAUSE_THAWED,
     PAUSE_NO_ANSWER,
     PAUSE_LIMIT_OF_SETTING,
-    PAUSE_FAILED
+    PAUSE_FAILED,
+    PAUSE_NOT_CONTINUED
 }

@@ -346,6 +346,15 @@ final class PauseTest {
     }
 
     @Test
+    void aLateAnswerOfJangadaIsNotBlamedOnTheBudget() {
+        String path = startWriter();
+        try (Pause pause = pause(lab.host, SHORT_BUDGET)) {
+            assertThatThrownBy(() -> pause.run(List.of(), Optional.of(() -> awaitWriting(path)), Duration.ZERO))
+                    .satisfies(hasProblem(TreeMessage.PAUSE_NOT_CONTINUED));
+        }
+    }
+
+    @Test
     void anEarlyThawIsNoticed() {
         String path = startWriter();
 

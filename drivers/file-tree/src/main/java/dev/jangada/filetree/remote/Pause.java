@@ -85,6 +85,12 @@ public final class Pause implements AutoCloseable {
     private volatile Phase phase = Phase.REHEARSING;
     private Duration length = Duration.ZERO;
 
+    /** Whether the host waits for Jangada, which has no work of its own. */
+    private boolean onlyWaits;
+
+    /** Whether Jangada has nevertheless answered after the budget, so that a larger one would not help. */
+    private boolean isLate;
+
     private enum Phase {
         REHEARSING,
         READY,
@@ -142,6 +148,7 @@ public final class Pause implements AutoCloseable {
      */
     public void rehearse(List<Directory> directories, int pauses, Optional<Duration> otherWork) {
         this.directories = directories;
+        onlyWaits = otherWork.filter(Duration::isZero).isPresent();
         Duration rehearsalLimit = workLimit();
         Duration expected = otherWork.orElse(Duration.ZERO);
         if (expected.compareTo(rehearsalLimit) > 0) {
@@ -178,6 +185,7 @@ public final class Pause implements AutoCloseable {
 
     /** The second half of {@link #run}. */
     public List<Staged> freeze(Runnable meanwhile) {
+        long began = System.nanoTime();
         phase = Phase.FREEZING;
         send("go");
         followWhile(() -> phase == Phase.FREEZING);
@@ -187,6 +195,7 @@ public final class Pause implements AutoCloseable {
             } catch (Problem problem) {
                 failure = Optional.of(problem);
             } finally {
+                isLate = onlyWaits && System.nanoTime() - began > budget.toNanos();
                 send("continue");
             }
         }
@@ -309,7 +318,10 @@ public final class Pause implements AutoCloseable {
     }
 
     private Problem endedEarly() {
-        return overBudget(TreeMessage.PAUSE_ENDED_EARLY);
+        return overBudget(
+                isLate && staged.size() == directories.size()
+                        ? TreeMessage.PAUSE_NOT_CONTINUED
+                        : TreeMessage.PAUSE_ENDED_EARLY);
     }
 
     private Problem overBudget(TreeMessage message, Object... more) {
