@@ -100,7 +100,10 @@ public record WorkloadRecord(
 
     /** Whether retention keeps the backup of its last start. It does so before a failure too, which the next drill might find too late. */
     boolean keepsLastStart(Instant now) {
-        return hasFailed() || now.isBefore(tried.plus(KEEP_LAST_START));
+        // Otherwise, one that needs another Pod since an upgrade would keep a backup for ever.
+        boolean isOnlyRestored = state == DrilledWorkload.State.RESTORED && !hasMissed;
+        Instant since = lastStart.filter(_ -> isOnlyRestored).map(Start::time).orElse(tried);
+        return hasFailed() || now.isBefore(since.plus(KEEP_LAST_START));
     }
 
     /** The titles of the columns of a table: workload, state, last start, duration of the restore, and rows. */

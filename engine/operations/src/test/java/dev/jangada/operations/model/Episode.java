@@ -313,6 +313,24 @@ record Episode(String name, Consumer<Simulation> story) {
         life.hasOtherAlarm = false;
     }
 
+    /** Since an upgrade, a workload needs another Pod to start. That raises no alarm, and keeps no backup for ever. */
+    static void restoredWorkload(Simulation life) {
+        life.hasKills = false;
+        life.night();
+        Id started = drill(life, DrilledWorkload.State.PASSED);
+        life.longNights(2);
+        var _ = drill(life, DrilledWorkload.State.RESTORED);
+        life.night();
+        assertThat(life.model.first.backups).containsKey(started);
+        for (int turn = 0; turn < 3; turn++) {
+            life.longNights(3);
+            var _ = drill(life, DrilledWorkload.State.RESTORED);
+        }
+        assertThat(life.model.first.backups)
+                .as("guarantee 2: the backup of its last start expires")
+                .doesNotContainKey(started);
+    }
+
     /** Stores the result of a drill of the newest backup. It is a stand-in: no drill runs. */
     private static Id drill(Simulation life, DrilledWorkload.State state) {
         Id newest = life.model.first.backups.lastEntry().getKey();

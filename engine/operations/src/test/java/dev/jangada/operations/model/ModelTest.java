@@ -45,6 +45,11 @@ class ModelTest extends SimulatedLives {
         liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, DumpedDatabase::play));
     }
 
+    @Test
+    void theGuaranteesHoldForAWorkloadThatIsOnlyRestored() {
+        liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, Episode::restoredWorkload));
+    }
+
     /** A sample of the stories of a copy in the settings. */
     @Test
     void theGuaranteesHoldInACopy() {
