@@ -181,7 +181,7 @@ record UsualWorkloads(VolumeLab lab) {
                 exec("deployment/wordpress", "cat /bitnami/wordpress/wp-content/uploads/photo"));
     }
 
-    /** Overwrites a kilobyte in a file of each database, beneath its running server. */
+    /** Overwrites a part of a file of each database, beneath its running server. */
     void damage() {
         for (String pod : List.of("postgresql-0", "spilo-0")) {
             String file = exec(pod, "psql -U postgres -qAtc CHECKPOINT -c \"SELECT pg_relation_filepath('orders')\"");
@@ -193,7 +193,12 @@ record UsualWorkloads(VolumeLab lab) {
                 "mongodb-0",
                 "python3 -c \"" + MONGO_LOGIN
                         + "client.admin.command('fsync'); print(client.shop.command('collStats', 'orders')['wiredTiger']['uri'])\"");
-        overwrite("data-mongodb-0", "data/db/" + table.replaceFirst(".*:", "") + ".wt", 10);
+        // WiredTiger never updates in place, so any single block may be unused.
+        var _ = lab.cluster().host("node1").shell("""
+                        file=$(ls %s/data/db/%s.wt) && for sector in $(seq 10 8 $(($(stat -c %%s $file) / 512))); do
+                          yes | dd of=$file bs=512 seek=$sector count=2 conv=notrunc iflag=fullblock
+                        done""".formatted(
+                        directory("data-mongodb-0"), table.replaceFirst(".*:", "")));
         overwrite("data-redis-master-0", "appendonlydir/*.incr.aof", 4);
         var _ = lab.cluster()
                 .host("node1")
