@@ -6,8 +6,8 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.CheckedServer;
 import dev.jangada.volumes.database.Database;
-import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumePath;
@@ -64,7 +64,9 @@ final class Roles {
                 && run.catalog().previous(copy.name()).stream()
                         .allMatch(backup -> backup.summary()
                                 .database()
-                                .filter(DatabaseServer::isProduct)
+                                .filter(product -> CheckedServer.all()
+                                        .map(Database::product)
+                                        .anyMatch(product::equals))
                                 .isPresent());
     }
 
