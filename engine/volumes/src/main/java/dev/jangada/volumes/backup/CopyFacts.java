@@ -1,7 +1,9 @@
 package dev.jangada.volumes.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.volumes.database.Database;
+import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.store.Consistency;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +36,26 @@ record CopyFacts(
         /** Nothing, because they are in a snapshot. */
         SNAPSHOT,
         UNCHANGED,
-        /** No change was seen, but a database in use has recently written files. Memory that is mapped in a sandbox or on another node cannot be seen. */
+        /** Nothing, but a database in use has written lately, and may have done so between the copies of two volumes. */
+        QUIET,
+        /** No change was seen, but such a database runs in a sandbox or on another node, whose cache and mapped memory cannot be seen. */
         MAY_HAVE_CHANGED,
         /** Files grew, appeared or vanished. */
         CHANGED,
         /** Files were also overwritten in place. */
         REWRITTEN;
+
+        /** For a database with recently written files, in which the node that read them has seen no change. */
+        static Activity ofRecentDatabase(List<? extends JsonNode> users, String claim, String node) {
+            if (users.stream().allMatch(pod -> Pods.node(pod).isEmpty())) {
+                return UNCHANGED;
+            }
+            boolean areVisible = users.stream()
+                    .filter(pod -> Pods.mayWrite(pod, claim))
+                    .allMatch(pod -> Pods.node(pod).equals(node)
+                            && pod.at("/spec/runtimeClassName").asText("runc").matches("runc|crun|nvidia.*"));
+            return areVisible ? QUIET : MAY_HAVE_CHANGED;
+        }
 
         boolean hasChanged() {
             return this == CHANGED || this == REWRITTEN;
@@ -56,6 +72,11 @@ record CopyFacts(
     /** Whether its own files may be from different times. */
     boolean isLive() {
         return protection.isEmpty() && (activity.hasChanged() || activity == Activity.MAY_HAVE_CHANGED);
+    }
+
+    /** Whether a pause would give better evidence. */
+    boolean gainsFromPause() {
+        return isLive() || (protection.isEmpty() && activity == Activity.QUIET);
     }
 
     /** The database to name. Prefers a server, so that its method is used even if another database shares its volume. */

@@ -237,7 +237,7 @@ final class PodCopy implements AutoCloseable {
         boolean areApart = changing.size() > 1 && changing.stream().anyMatch(VolumeCopy::hasSnapshot);
         if (pause.length().isPositive()
                 || pauseObstacle.isPresent()
-                || !(areApart || copies.stream().map(this::facts).anyMatch(CopyFacts::isLive))) {
+                || !(areApart || copies.stream().map(this::facts).anyMatch(CopyFacts::gainsFromPause))) {
             return;
         }
         if (run.options().pause().maxPause().isEmpty()) {
@@ -300,18 +300,19 @@ final class PodCopy implements AutoCloseable {
         if (!tree.changed().isEmpty()) {
             return tree.rewritten().isEmpty() ? Activity.CHANGED : Activity.REWRITTEN;
         }
-        return !tree.databaseFiles().isEmpty() && tree.youngBytes() > 0 && isUsed(copy)
-                ? Activity.MAY_HAVE_CHANGED
-                : Activity.UNCHANGED;
-    }
-
-    private static boolean isUsed(VolumeCopy copy) {
-        try {
-            return copy.start().users().stream().anyMatch(pod -> !Pods.node(pod).isEmpty())
-                    || copy.users().stream().anyMatch(Pods::isRunning);
-        } catch (Problem unknown) {
-            return true;
+        if (tree.databaseFiles().isEmpty() || tree.youngBytes() == 0) {
+            return Activity.UNCHANGED;
         }
+        var users = new ArrayList<>(copy.start().users());
+        try {
+            copy.users().stream().filter(Pods::isRunning).forEach(users::add);
+        } catch (Problem unknown) {
+            return Activity.MAY_HAVE_CHANGED;
+        }
+        return Activity.ofRecentDatabase(
+                users,
+                copy.planned().claim().name(),
+                copy.reading().path().host().node());
     }
 
     private static List<KubeObject> users(VolumeCopy copy) {

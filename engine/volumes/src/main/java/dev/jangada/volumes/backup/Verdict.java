@@ -36,7 +36,10 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
         }
         boolean isSplit = copy.busyServers().anyMatch(server -> isSplit(server, pod));
         if (copy.isLive() || isSplit) {
-            return new Verdict(Consistency.LIVE, copy.database(), riskOfLive(copy, isSplit || isTorn(copy)));
+            return new Verdict(
+                    Consistency.LIVE,
+                    copy.database(),
+                    riskOfLive(copy, isSplit || isTorn(copy) || copy.activity() == Activity.MAY_HAVE_CHANGED));
         }
         Consistency plain = copy.activity() == Activity.SNAPSHOT ? Consistency.SNAPSHOT : Consistency.UNCHANGED;
         return new Verdict(copy.protection().orElse(plain), copy.database(), Risk.NONE);

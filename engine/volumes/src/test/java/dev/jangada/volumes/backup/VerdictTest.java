@@ -2,16 +2,21 @@ package dev.jangada.volumes.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.volumes.backup.CopyFacts.Activity;
 import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.store.Consistency;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** All combinations of the facts of one volume, and of two volumes in a Pod. */
 class VerdictTest {
@@ -66,15 +71,36 @@ class VerdictTest {
 
     @Test
     void aDatabaseThatChangedNeedsAPauseABackupModeADumpOrConsent() {
-        assertThat(all).hasSize(2160).allMatch(copy -> {
+        assertThat(all).hasSize(2448).allMatch(copy -> {
             boolean isKnownByImage =
                     copy.databaseFiles().isEmpty() && copy.databaseByImage().isPresent();
             boolean hasChanged = copy.activity() == Activity.REWRITTEN
+                    || copy.activity() == Activity.MAY_HAVE_CHANGED
                     || !copy.changedDatabases().isEmpty()
                     || (isKnownByImage && copy.activity() == Activity.CHANGED);
             return alone(copy).isUnprotected()
                     == (hasChanged && copy.protection().isEmpty() && !isExcused(copy));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node1, runc, false, QUIET",
+        "node1, nvidia, false, QUIET",
+        "node1, gvisor, false, MAY_HAVE_CHANGED",
+        "node2, runc, false, MAY_HAVE_CHANGED",
+        "node2, runc, true, QUIET",
+        "'', runc, false, UNCHANGED"
+    })
+    void seeingNoChangeCountsOnlyIfTheNodeSeesAllWriters(
+            String node, String runtime, boolean isReadOnly, Activity expected) throws IOException {
+        JsonNode pod = new ObjectMapper().readTree("""
+                {"spec": {"nodeName": "%s", "runtimeClassName": "%s",
+                  "containers": [{"volumeMounts": [{"name": "v", "readOnly": %s}]}],
+                  "volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}]}}
+                """.formatted(node, runtime, isReadOnly));
+
+        assertThat(Activity.ofRecentDatabase(List.of(pod), "data", "node1")).isEqualTo(expected);
     }
 
     @Test
@@ -102,7 +128,7 @@ class VerdictTest {
         assertThat(all).allMatch(copy -> {
             Consistency plain = switch (copy.activity()) {
                 case SNAPSHOT -> Consistency.SNAPSHOT;
-                case UNCHANGED -> Consistency.UNCHANGED;
+                case UNCHANGED, QUIET -> Consistency.UNCHANGED;
                 case MAY_HAVE_CHANGED, CHANGED, REWRITTEN -> Consistency.LIVE;
             };
             return alone(copy).consistency() == copy.protection().orElse(plain);
