@@ -256,6 +256,11 @@ final class ClusterInitCommand implements Runnable {
         Topology chosen =
                 answers.topology().map(ClusterInitCommand::topology).orElseGet(() -> Topology.forHosts(all.size()));
         KubesprayRelease used = answers.release().map(KubesprayReleases::of).orElseGet(KubesprayReleases::newest);
+        var variables = new LinkedHashMap<>(answers.variables());
+        if (!used.isKnown()) {
+            variables.putIfAbsent(
+                    "kube_version", TextNode.valueOf((used.hasPlainVersions() ? "" : "v") + used.kubernetes()));
+        }
         return new NewCluster(
                 chosen,
                 all,
@@ -263,6 +268,6 @@ final class ClusterInitCommand implements Runnable {
                 used,
                 new NetworkSettings(
                         networks(answers.reserved()), answers.plannedNodes().orElse(0)),
-                answers.variables());
+                variables);
     }
 }

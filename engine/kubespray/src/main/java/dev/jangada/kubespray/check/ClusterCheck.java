@@ -30,6 +30,7 @@ public final class ClusterCheck {
         findings.addAll(HostRules.check(cluster));
         findings.addAll(NameRules.check(cluster));
         findings.addAll(VariableRules.check(cluster));
+        findings.addAll(VersionRules.checkRelease(cluster));
         findings.addAll(VersionRules.check(cluster));
         findings.addAll(DownloadRules.check(cluster));
         findings.addAll(Requirement.check(cluster));

@@ -129,6 +129,8 @@ enum Rule implements Message {
 
     // Upgrades
     /** Installed release, chosen release, next release. */
+    NEWER_RELEASE,
+    UNKNOWN_DEFAULT_KUBERNETES,
     SKIPPED_RELEASE,
     /** Installed release, chosen release. */
     OLDER_RELEASE,

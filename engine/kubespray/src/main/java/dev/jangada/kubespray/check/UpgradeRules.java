@@ -8,6 +8,7 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
+import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.kubespray.release.KubesprayReleases;
 import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.kubespray.variable.KnownVariable;
@@ -69,7 +70,12 @@ final class UpgradeRules {
             findings.add(Finding.of(ERROR, Rule.OLDER_RELEASE, from, to));
         } else if (to.minorNumber() > from.minorNumber() + 1) {
             VersionNumber next = from.plusMinors(1);
-            findings.add(Finding.of(ERROR, Rule.SKIPPED_RELEASE, from, to, KubesprayReleases.of(next.toString())));
+            VersionNumber patch = KubesprayReleases.all().stream()
+                    .map(KubesprayRelease::version)
+                    .filter(known -> known.minor().equals(next))
+                    .findFirst()
+                    .orElse(next);
+            findings.add(Finding.of(ERROR, Rule.SKIPPED_RELEASE, from, to, patch));
         }
     }
 

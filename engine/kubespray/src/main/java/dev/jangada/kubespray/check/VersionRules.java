@@ -25,6 +25,18 @@ final class VersionRules {
 
     private VersionRules() {}
 
+    /** A release that is newer than the tables needs a version of Kubernetes, without which no upgrade could be checked. */
+    static List<Finding> checkRelease(PlannedCluster cluster) {
+        if (cluster.release().isKnown()) {
+            return List.of();
+        }
+        Finding warning = Finding.of(Severity.WARNING, Rule.NEWER_RELEASE, cluster.release());
+        return cluster.values().written(KUBERNETES).isPresent()
+                        || !cluster.unreadFiles().isEmpty()
+                ? List.of(warning)
+                : List.of(warning, Finding.of(ERROR, Rule.UNKNOWN_DEFAULT_KUBERNETES, cluster.release()));
+    }
+
     static List<Finding> check(PlannedCluster cluster) {
         KubesprayRelease release = cluster.release();
         return Finding.onEach(cluster.hosts(), host -> {
@@ -65,7 +77,7 @@ final class VersionRules {
                                 && found.isAtLeast(range.first())
                                 && range.last().isAtLeast(found)))
                 .isPresent();
-        if (isSupported || hasOwnChecksum(values, name)) {
+        if (isSupported || !release.isKnown() || hasOwnChecksum(values, name)) {
             return Optional.empty();
         }
         String list = supported.stream().map(String::valueOf).collect(Collectors.joining(", "));

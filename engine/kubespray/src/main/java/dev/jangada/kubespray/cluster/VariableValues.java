@@ -152,7 +152,7 @@ public final class VariableValues {
     public Optional<VersionNumber> etcd() {
         return written("etcd_version").isPresent() || isUnknown("etcd_version")
                 ? text("etcd_version").flatMap(VersionNumber::of)
-                : kubernetes().flatMap(release::etcdFor);
+                : kubernetes().filter(_ -> release.isKnown()).flatMap(release::etcdFor);
     }
 
     /** A variable of the table, if this release has it. */

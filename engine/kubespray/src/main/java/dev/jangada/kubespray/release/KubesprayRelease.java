@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A release of Kubespray.
  *
- * @param commit the commit of its tag
+ * @param commit the commit of its tag; empty if Jangada has not seen that tag
  * @param ansible the version of the Python package {@code ansible} that it needs
  * @param python the versions of Python that can run it, as {@code 3.11-3.13}
  * @param kubernetes the version of Kubernetes that it installs by default
@@ -41,6 +41,17 @@ public record KubesprayRelease(
     public KubesprayRelease {
         kubernetesVersions = List.copyOf(kubernetesVersions);
         etcd = Map.copyOf(etcd);
+    }
+
+    /** Whether the tables were made from its tag. Otherwise they are from earlier sources, and its default versions are unknown. */
+    public boolean isKnown() {
+        return !commit.isEmpty();
+    }
+
+    /** A later release, of which nothing is known. It may need a later Python, which pip then says. */
+    KubesprayRelease successor(VersionNumber later) {
+        return new KubesprayRelease(
+                later, "", ansible + "+", python.replaceFirst("-.*", "-3.99"), kubernetes, kubernetesVersions, etcd);
     }
 
     /** Whether it can install a version of Kubernetes. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The table of Kubespray's releases: {@code releases.yaml}. */
 public final class KubesprayReleases {
@@ -17,26 +18,32 @@ public final class KubesprayReleases {
 
     private KubesprayReleases() {}
 
-    /** All releases that this version of Jangada knows, newest first. */
+    /** All releases whose tags this version of Jangada knows, newest first. */
     public static List<KubesprayRelease> all() {
-        return ALL;
+        return ALL.stream().filter(KubesprayRelease::isKnown).toList();
     }
 
     public static KubesprayRelease newest() {
-        return ALL.getFirst();
+        return all().getFirst();
     }
 
     /**
-     * A release by its version, or the newest patch release of a minor one.
+     * A release by its version, or the newest patch release of a minor one. One that is newer than the table is taken for its predecessor.
      *
      * @param version such as {@code 2.31.0}, {@code v2.31.0} or {@code 2.31}
-     * @throws Problem if it is not known
+     * @throws Problem if it is too old, or is neither in the table nor a complete version
      */
     public static KubesprayRelease of(String version) {
         return VersionNumber.of(version).stream()
-                .flatMap(wanted -> ALL.stream()
-                        .filter(release -> release.version().equals(wanted)
-                                || release.version().minor().equals(wanted)))
+                .flatMap(wanted -> Stream.concat(
+                        ALL.stream()
+                                .filter(release -> release.version().equals(wanted)
+                                        || release.version().minor().equals(wanted)),
+                        ALL.stream()
+                                .filter(release -> wanted.parts().size() == 3
+                                        && wanted.parts().getFirst() == 2
+                                        && wanted.isAtLeast(release.version()))
+                                .map(release -> release.successor(wanted))))
                 .findFirst()
                 .orElseThrow(() ->
                         new Problem(ExitCode.USAGE, ReleaseMessage.UNKNOWN_RELEASE, version, ALL.getLast(), newest()));

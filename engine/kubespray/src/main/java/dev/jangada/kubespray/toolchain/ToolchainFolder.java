@@ -1,6 +1,7 @@
 package dev.jangada.kubespray.toolchain;
 
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.hosts.CommandLine;
 import dev.jangada.kubespray.mirror.MirrorVariables;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.problem.ExitCode;
@@ -17,6 +18,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -72,6 +74,14 @@ public final class ToolchainFolder {
 
     private Toolchain prepareAlone(KubesprayRelease release, Optional<Path> checkout) {
         String commit = settings.commit().orElse(release.commit());
+        if (commit.isEmpty()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    ToolchainMessage.COMMIT_NEEDED,
+                    release,
+                    CommandLine.of(List.of(
+                            "git", "ls-remote", Checkout.shown(settings.url()), "v" + release, "v" + release + "^{}")));
+        }
         try {
             PrivateFiles.createDirectories(directory);
             // Another command may be preparing the same.

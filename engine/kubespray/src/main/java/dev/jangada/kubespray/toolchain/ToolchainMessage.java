@@ -26,4 +26,5 @@ enum ToolchainMessage implements Message {
     NOT_INSTALLED,
     /** The directory cannot be written: directory, reason. */
     UNWRITABLE,
+    COMMIT_NEEDED
 }

@@ -1,4 +1,13 @@
 # The releases of Kubespray, newest first. Written by engine/kubespray/releases/generate.
+- release: 2.32.0
+  commit: ''
+  date: '2026-08-21'
+  ansible: 11.13.0
+  ansibleCore: 2.18.0-2.19.0
+  python: 3.11-3.13
+  kubernetes: 1.36.4
+  kubernetesVersions: [1.36.0-1.36.4, 1.35.0-1.35.8, 1.34.0-1.34.11]
+  etcd: {'1.36': 3.6.14, '1.35': 3.6.14, '1.34': 3.5.33}
 - release: 2.31.0
   commit: 1c9add48975060f45396b34d8e022c30d7f80dab
   date: '2026-04-24'

@@ -1,4 +1,12 @@
 # The component versions for which each release of Kubespray has a checksum. Written by engine/kubespray/releases/generate.
+2.32.0:
+  containerd_version: [2.3.0-2.3.4, 2.2.0-2.2.7, 2.1.0-2.1.9, 2.0.0-2.0.11, 1.7.0-1.7.34]
+  runc_version: [1.4.0-1.4.3, 1.3.0-1.3.6, 1.2.0-1.2.9, 1.1.8-1.1.15]
+  crio_version: [1.36.0-1.36.3, 1.35.0-1.35.6, 1.34.0-1.34.11]
+  etcd_version: [3.6.0-3.6.14, 3.5.6-3.5.33]
+  calico_version: [3.31.0-3.31.7, 3.30.0-3.30.7, 3.29.0-3.29.7]
+  cni_version: [1.9.1, 1.8.0, 1.7.1, 1.6.2, 1.6.0]
+  helm_version: [3.18.0-3.18.4, 3.17.1-3.17.3, 3.16.0-3.16.4]
 2.31.0:
   containerd_version: [2.2.0-2.2.3, 2.1.0-2.1.7, 2.0.0-2.0.8, 1.7.0-1.7.31]
   runc_version: [1.4.0-1.4.2, 1.3.0-1.3.5, 1.2.0-1.2.9, 1.1.8-1.1.15]

@@ -23,6 +23,13 @@ class KubesprayReleasesTest {
                 .hasMessageContaining(KubesprayReleases.newest().toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.32,1.36.4", "2.40.1,1.36.4", "2.30.7,1.34.3"})
+    void aReleaseWithoutATagInTheTableHasNoCommit(String text, String kubernetes) {
+        assertThat(KubesprayReleases.of(text).isKnown()).isFalse();
+        assertThat(KubesprayReleases.of(text).kubernetes()).hasToString(kubernetes);
+    }
+
     @Test
     void eachReleaseInstallsItsDefaultWithAnEtcd() {
         assertThat(KubesprayReleases.all()).isNotEmpty().allSatisfy(release -> {
