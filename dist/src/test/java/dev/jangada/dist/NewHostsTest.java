@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A kubeadm cluster with its own networks, token issuer, encryption, and volumes through Jobs is lost with its workstation. The new hosts have other names and
+ * A kubeadm cluster with its own networks, token issuer, encryption, restricted anonymous access, and volumes through Jobs is lost with its workstation. The new hosts have other names and
  * addresses, and the user has only the recovery sheet and what Jangada prints.
  */
 @Tag("lab")
@@ -59,6 +59,15 @@ class NewHostsTest {
               containers: [{name: client, image: "%s", command: [sleep, infinity], volumeMounts: [{name: kubectl, mountPath: /kubectl}]}]
               volumes: [{name: kubectl, hostPath: {path: /usr/bin/kubectl}}]
             """.formatted(Postgres.IMAGE);
+
+    private static final String RESTRICT_ANONYMOUS_ACCESS = """
+            cd /etc/kubernetes
+            echo '{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration,
+              anonymous: {enabled: true, conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]}}' | sed '1i ---' >pki/anonymous.yaml
+            sed '/- kube-apiserver$/{p;s|kube-apiserver|--authentication-config=/etc/kubernetes/pki/anonymous.yaml|}' manifests/kube-apiserver.yaml >new.yaml
+            mv new.yaml manifests/kube-apiserver.yaml
+            timeout 240 sh -c 'until pgrep -a kube-apiserver | grep -q anonymous && kubectl --kubeconfig=admin.conf get --raw=/readyz; do sleep 2; done'
+            """;
 
     private static final String KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf ";
 
@@ -111,7 +120,7 @@ class NewHostsTest {
             assertThat(must(station, "jangada backup export --installation /tmp/exported"))
                     .contains("sh /tmp/exported/");
             assertThat(station.must("grep -rh . /tmp/exported"))
-                    .contains("serviceSubnet", first.address(), machines.endpoint() + ":6443");
+                    .contains("serviceSubnet", "authentication-config", first.address(), machines.endpoint() + ":6443");
             String installed = must(station, printed(installation, "sh /") + " " + NewMachines.PREFLIGHT);
             String lastBackup =
                     printed(installed, "jangada recover run --from backup:").replaceFirst(".*backup:(\\w+).*", "$1");
@@ -129,6 +138,11 @@ class NewHostsTest {
                     .isEqualTo("50000\n");
             assertThat(protection(station).at("/schedule/state").asText()).isEqualTo("off");
 
+            // The usual command for a join reads cluster-info anonymously, so the restriction is lifted for it.
+            var _ = first.shell("""
+                    cd /etc/kubernetes; grep -v authentication-config manifests/kube-apiserver.yaml >new.yaml; mv new.yaml manifests/kube-apiserver.yaml
+                    timeout 240 sh -c 'while pgrep -a kube-apiserver | grep -q anonymous || ! kubectl --kubeconfig=admin.conf get --raw=/readyz; do sleep 2; done'
+                    """);
             station.must(
                     first.shell("kubeadm token create --kubeconfig=/etc/kubernetes/admin.conf --print-join-command")
                                     .strip()
@@ -162,6 +176,7 @@ class NewHostsTest {
             lab.apply("shop", CLIENT);
             lab.awaitReady("shop", Postgres.POD);
             database.query("CREATE TABLE invoices AS SELECT n, md5(n::text) FROM generate_series(1, 50000) n");
+            var _ = lab.cluster().host("node1").shell(RESTRICT_ANONYMOUS_ACCESS);
             PackageHost station = workstation(
                     lab.cluster().host("node1"),
                     lab.cluster().privateKey(),

@@ -94,7 +94,8 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
             Path draft = PrivateFiles.createDirectory(unfinished.path().resolve("installation"));
             Installation written;
             if (saved.isOfKubespray()) {
-                AtomicFile.create(draft.resolve(VARIABLES), yaml(List.of(KubesprayVariables.of(any))));
+                AtomicFile.create(
+                        draft.resolve(VARIABLES), yaml(List.of(KubesprayVariables.of(any, saved.systemDaemonSets()))));
                 written = new Installation(
                         LocalizedMessage.of(InstallerMessage.INSTALL_WITH_VARIABLES, directory.resolve(VARIABLES)),
                         List.of(),
@@ -130,14 +131,33 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
         for (Host host : hosts.hosts()) {
             Path root = directory.resolve(host.name());
             create(root, CONFIGURATION, yaml(configuration.of(host)), 0600);
+            boolean isFirst = host.equals(hosts.hosts().getFirst());
+            if (!isFirst) {
+                create(
+                        root,
+                        KubeadmConfiguration.DISCOVERY_FILE,
+                        configuration.discoveryLogin().getBytes(StandardCharsets.UTF_8),
+                        0600);
+            }
             if (NewHosts.isControlPlane(host)) {
                 SavedFiles files = saved.files(host.name());
                 MountedFiles mounted = MountedFiles.of(hosts.settings(host), files);
                 missing.addAll(mounted.missing());
                 for (HostFile file : mounted.files().values()) {
                     // This character set keeps every byte.
-                    String content = new String(files.read(file.path()).orElseThrow(), StandardCharsets.ISO_8859_1);
-                    create(root, file.path(), hosts.update(content).getBytes(StandardCharsets.ISO_8859_1), file.mode());
+                    String content = hosts.update(
+                            new String(files.read(file.path()).orElseThrow(), StandardCharsets.ISO_8859_1));
+                    String initial = isFirst && file.path().startsWith(ControlPlaneSettings.MANIFESTS)
+                            ? configuration.duringInit(content)
+                            : content;
+                    create(root, file.path(), initial.getBytes(StandardCharsets.ISO_8859_1), file.mode());
+                    if (!initial.equals(content)) {
+                        create(
+                                directory.resolveSibling("after-init"),
+                                file.path(),
+                                content.getBytes(StandardCharsets.ISO_8859_1),
+                                file.mode());
+                    }
                 }
             }
         }

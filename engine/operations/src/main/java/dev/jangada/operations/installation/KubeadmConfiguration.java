@@ -38,6 +38,11 @@ final class KubeadmConfiguration {
     private static final Pattern CHOSEN_FLAGS = Pattern.compile(
             "advertise-address|secure-port|etcd-servers|service-cluster-ip-range|cluster-cidr|name|data-dir|initial-(cluster.*|advertise-peer-urls)|(listen|advertise)-(client|peer)-urls");
 
+    /** kubeadm points these to its own files. An administrator can add others with the same files, as the CIS benchmark asks. */
+    private static final Pattern FILE_FLAGS = Pattern.compile(
+            "((authentication|authorization)-)?kubeconfig|etcd-(ca|cert|key)file|kubelet-client-(certificate|key)|service-account-(signing-|private-)?key-file"
+                    + "|(client|requestheader-client|root|trusted|peer-trusted)-ca-file|(proxy-client-|cluster-signing-|peer-)?(cert|key)-file|tls-(cert|private-key)-file");
+
     private static final Pattern OWN_MOUNTS = Pattern.compile(
             "k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs)|ca-certs|etc-pki.*|.*ca-certificates");
     private static final Pattern CHOSEN_KUBELET_FLAGS =
@@ -79,7 +84,8 @@ final class KubeadmConfiguration {
         var flags = new TreeMap<>(manifest.flags());
         flags.entrySet()
                 .removeIf(flag -> CHOSEN_FLAGS.matcher(flag.getKey()).matches()
-                        || flag.getValue().stream().allMatch(MountedFiles::isMadeByKubeadm)
+                        || (FILE_FLAGS.matcher(flag.getKey()).matches()
+                                && flag.getValue().stream().allMatch(MountedFiles::isMadeByKubeadm))
                         // All control plane nodes share this configuration.
                         || flag.getValue().stream()
                                 .anyMatch(value -> own.filter(AddressText.in(value)::contains)
@@ -177,10 +183,33 @@ final class KubeadmConfiguration {
         return Stream.concat(Stream.of(own, cluster), kubelet().stream()).toList();
     }
 
+    /** The start of the discovery file, to which the script adds the endpoint and the CA. The API server may refuse anonymous requests. */
+    String discoveryLogin() {
+        return """
+                apiVersion: v1
+                kind: Config
+                current-context: join
+                contexts: [{name: join, context: {cluster: kubernetes, user: join}}]
+                users: [{name: join, user: {token: "%s"}}]
+                clusters:
+                - name: kubernetes
+                  cluster:
+                """.formatted(token);
+    }
+
+    /**
+     * The manifest of a static Pod, such as kube-vip, as it must be during {@code kubeadm init}. Since 1.29, {@code admin.conf} gets its
+     * permissions through the endpoint, which that Pod provides only when it has them.
+     */
+    String duringInit(String manifest) {
+        return version().matches("v1\\.(1\\d|2[0-8])\\..*")
+                ? manifest
+                : manifest.replaceAll("(\\bpath[\"']?:\\s*[\"']?/etc/kubernetes/)admin\\.conf", "$1super-admin.conf");
+    }
+
     private void register(Host host, ObjectNode registration) {
         registration.put("name", hosts.nodeName(host));
-        // The host may get other static Pods first, such as a load balancer.
-        registration.putArray("ignorePreflightErrors").add("DirAvailable--etc-kubernetes-manifests");
+
         if (!hosts.isSaved(host)) {
             return;
         }

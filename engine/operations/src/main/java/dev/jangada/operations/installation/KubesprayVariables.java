@@ -5,14 +5,30 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.hosts.facts.ControlPlaneSettings;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.kube.model.Json;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** The variables of Kubespray that a restored cluster depends on, for users whose backups have no inventory. */
 final class KubesprayVariables {
 
+    /** The values of {@code kube_network_plugin}, by the DaemonSet that Kubespray creates. */
+    private static final Map<String, String> NETWORK_PLUGINS = Map.of(
+            "calico-node",
+            "calico",
+            "cilium",
+            "cilium",
+            "kube-flannel",
+            "flannel",
+            "kube-ovn-cni",
+            "kube-ovn",
+            "kube-router",
+            "kube-router");
+
     private KubesprayVariables() {}
 
     /** Source: Kubespray, roles/kubespray_defaults. */
-    static ObjectNode of(ControlPlaneSettings saved) {
+    static ObjectNode of(ControlPlaneSettings saved, Set<String> systemDaemonSets) {
         ObjectNode variables = Json.object();
         saved.component(StaticPod.API_SERVER)
                 .ifPresent(
@@ -22,6 +38,16 @@ final class KubesprayVariables {
         saved.component(ControlPlaneSettings.CONTROLLER_MANAGER)
                 .flatMap(manager -> manager.flag("cluster-cidr"))
                 .ifPresent(ranges -> putRanges(variables, "kube_pods_subnet", ranges));
+        // The configuration of another plugin would stay on the hosts. With "cni", there is none until the recovery
+        // brings its own.
+        variables.put(
+                "kube_network_plugin",
+                systemDaemonSets.stream()
+                        .sorted()
+                        .map(NETWORK_PLUGINS::get)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse("cni"));
         JsonNode kubelet = saved.kubelet();
         if (kubelet.hasNonNull("clusterDomain")) {
             variables.set("cluster_name", kubelet.get("clusterDomain"));

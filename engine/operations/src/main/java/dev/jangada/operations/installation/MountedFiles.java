@@ -24,7 +24,7 @@ record MountedFiles(SortedMap<String, HostFile> files, SortedSet<String> missing
 
     private static final Pattern MADE_BY_KUBEADM = Pattern.compile(
             "/etc/kubernetes/((super-)?admin|(bootstrap-)?kubelet|controller-manager|scheduler)\\.conf|/etc/kubernetes/manifests/(etcd|kube-(apiserver|controller-manager|scheduler))\\.yaml"
-                    + "|/etc/kubernetes/(pki|ssl)/((ca|sa|apiserver[a-z-]*|front-proxy-[a-z]+)|etcd/[a-z-]+)\\.(crt|key|pub)");
+                    + "|/etc/kubernetes/(pki|ssl)/((ca|sa|apiserver(-(etcd|kubelet)-client)?|front-proxy-[a-z]+)|etcd/[a-z-]+)\\.(crt|key|pub)");
 
     /** A mount of one of these has much more than its Pod needs. */
     private static final Pattern TOO_WIDE =

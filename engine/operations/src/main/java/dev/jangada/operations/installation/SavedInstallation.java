@@ -8,6 +8,7 @@ import dev.jangada.backup.hosts.BackedUpFiles;
 import dev.jangada.hosts.facts.ControlPlaneSettings;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.restore.SavedFiles;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
@@ -17,6 +18,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.recovery.installation.SavedControlPlane;
 import dev.jangada.repository.Repository;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,6 +81,22 @@ public final class SavedInstallation {
     boolean isOfKubespray() {
         return files.values().stream()
                 .anyMatch(saved -> saved.stat(OF_KUBESPRAY).isPresent());
+    }
+
+    /** The names of the DaemonSets in {@code kube-system}. */
+    Set<String> systemDaemonSets() {
+        Set<String> names = ConcurrentHashMap.newKeySet();
+        try (ObjectSource objects = backups.open(backup)) {
+            objects.kinds().find(new GroupKind("apps", "DaemonSet")).ifPresent(kind -> {
+                var _ = objects.read(
+                        kind,
+                        Selection.ALL.withNamespaces(List.of(Glob.of("kube-system")), List.of()),
+                        set -> names.add(set.name()));
+            });
+        } catch (Problem damaged) {
+            cluster.notices().detail(damaged);
+        }
+        return names;
     }
 
     /** The addresses at which Jangada reached the hosts then. */

@@ -16,6 +16,11 @@ on() {
   esac
 }
 
+# Copies a directory to a host. Only files, so that no directory of the host changes.
+send() {
+  (cd "$1" && find . -type f -print0 | tar --null -T - -cf -) | on "$2" tar -C / --no-same-owner -xf -
+}
+
 install_host() {
   host=$1
   shift
@@ -31,22 +36,31 @@ install_host() {
     return
   fi
   echo "== $host"
-  # Only files, so that no directory of the host changes.
-  (cd "hosts/$host" && find . -type f -print0 | tar --null -T - -cf -) | on "$host" tar -C / --no-same-owner -xf -
+  send "hosts/$host" "$host"
   on "$host" systemctl enable kubelet </dev/null
   if [ "$host" = "$first" ]; then
     # The recovery brings back DNS, kube-proxy and the network plugin.
     on "$host" kubeadm init --config=$config --skip-phases=addon --upload-certs --skip-token-print --skip-certificate-key-print "$@" </dev/null
   else
     on "$first" kubectl --kubeconfig=/etc/kubernetes/admin.conf get configmap/cluster-info --namespace=kube-public \
-      '--output=jsonpath={.data.kubeconfig}' </dev/null | on "$host" tee $discovery >/dev/null
+      '--output=jsonpath={.data.kubeconfig}' </dev/null | grep '^    [a-z]' | on "$host" tee -a $discovery >/dev/null
     on "$host" kubeadm join --config=$config "$@" </dev/null
   fi
   on "$host" rm -f $config $discovery </dev/null
 }
 
+# A host may get other static Pods first, such as a load balancer. kubeadm accepts no name beside "all".
+case " $* " in
+  *' --ignore-preflight-errors'[=\ ][Aa][Ll][Ll]' '*) ;;
+  *) set -- "$@" --ignore-preflight-errors=DirAvailable--etc-kubernetes-manifests ;;
+esac
+
 # shellcheck disable=SC2043 # There may be only one host.
 for each in @HOSTS@; do install_host "$each" "$@"; done
+# Last, because it restarts the Pod that has the address of the API servers.
+if [ -d after-init ] && on "$first" grep -rq super-admin.conf /etc/kubernetes/manifests </dev/null; then
+  send after-init "$first"
+fi
 echo
 echo @DONE@
 exit "$failed"

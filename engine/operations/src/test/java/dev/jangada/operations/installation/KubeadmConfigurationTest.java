@@ -32,6 +32,7 @@ final class KubeadmConfigurationTest {
                 - --advertise-address=192.168.0.1
                 - --secure-port=8443
                 - --client-ca-file=/etc/kubernetes/pki/ca.crt
+                - --kubelet-certificate-authority=/etc/kubernetes/pki/ca.crt
                 - --service-cluster-ip-range=10.233.0.0/18
                 - --service-account-issuer=https://new.test
                 - --service-account-issuer=https://old.test
@@ -103,6 +104,7 @@ final class KubeadmConfigurationTest {
                   certSANs: [10.9.0.1, 192.168.0.10]
                   extraArgs:
                   - {name: encryption-provider-config, value: /enc/keys.yaml}
+                  - {name: kubelet-certificate-authority, value: /etc/kubernetes/pki/ca.crt}
                   - {name: service-account-issuer, value: "https://new.test"}
                   - {name: service-account-issuer, value: "https://old.test"}
                   extraVolumes:
@@ -114,10 +116,21 @@ final class KubeadmConfigurationTest {
     }
 
     @Test
+    void kubeVipGetsTheKubeconfigThatHasPermissionsDuringTheInit() {
+        assertThat(
+                        configuration("v1beta4")
+                                .duringInit(
+                                        "{mountPath: /etc/kubernetes/admin.conf, hostPath: {path: '/etc/kubernetes/admin.conf'}}"))
+                .isEqualTo(
+                        "{mountPath: /etc/kubernetes/admin.conf, hostPath: {path: '/etc/kubernetes/super-admin.conf'}}");
+    }
+
+    @Test
     void theOlderApiHasArgumentsAsAMap() {
         assertThat(configuration("v1beta3").of(first).get(1).at("/apiServer/extraArgs"))
-                .isEqualTo(KubeYaml.read(
-                        "{encryption-provider-config: /enc/keys.yaml, service-account-issuer: 'https://new.test'}"));
+                .isEqualTo(
+                        KubeYaml.read(
+                                "{encryption-provider-config: /enc/keys.yaml, kubelet-certificate-authority: /etc/kubernetes/pki/ca.crt, service-account-issuer: 'https://new.test'}"));
     }
 
     @Test
@@ -133,8 +146,10 @@ final class KubeadmConfigurationTest {
 
     @Test
     void kubesprayGetsTheSameSettingsAsVariables() {
-        assertThat(KubesprayVariables.of(SAVED).toString())
+        assertThat(KubesprayVariables.of(SAVED, Set.of("kube-proxy", "kube-flannel"))
+                        .toString())
                 .contains(
+                        "\"kube_network_plugin\":\"flannel\"",
                         "\"kube_version\":\"1.30.4\"",
                         "\"kube_service_addresses\":\"10.233.0.0/18\"",
                         "\"cluster_name\":\"shop.internal\"",
