@@ -118,7 +118,7 @@ final class ConsequenceText {
             lines.add(terminal.text(RestoreCommandMessage.RESTORE_NOT_READY));
             readiness.notReady().stream()
                     .limit(maxObjects)
-                    .forEach(each -> lines.add("  " + item(each.object(), each.state())));
+                    .forEach(each -> lines.add("  " + item(each.object(), each.detail(terminal.locale()))));
             if (readiness.notReady().size() > maxObjects) {
                 lines.add(terminal.text(
                         RestoreCommandMessage.RESTORE_AND_MORE,

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The volume data of a plan and of a report, as text. */
 final class DataText {
@@ -50,13 +51,14 @@ final class DataText {
                                     : files.consistency()),
                     terminal.text(
                             switch (data.use()) {
-                                case NEW_VOLUME -> RestoreCommandMessage.RESTORE_DATA_NEW_VOLUME;
+                                case IF_LOST -> RestoreCommandMessage.RESTORE_DATA_IF_LOST;
+                                case NEW_VOLUME, REPLACE, RESERVE -> RestoreCommandMessage.RESTORE_DATA_NEW_VOLUME;
                                 case IF_EMPTY -> RestoreCommandMessage.RESTORE_DATA_IF_EMPTY;
                                 case OVERWRITE ->
                                     data.paths().isEmpty()
                                             ? RestoreCommandMessage.RESTORE_DATA_OVERWRITE
                                             : RestoreCommandMessage.RESTORE_DATA_PATHS;
-                                case KEPT -> RestoreCommandMessage.RESTORE_DATA_KEPT;
+                                case KEPT, PREVIOUS_VOLUME -> RestoreCommandMessage.RESTORE_DATA_KEPT;
                             })));
         }
         terminal.line("");
@@ -112,7 +114,15 @@ final class DataText {
         if (!result.kept().isEmpty()) {
             terminal.say(RestoreCommandMessage.RESTORE_DATA_NOT_EMPTY, String.join(", ", result.kept()));
         }
-        if (result.waiting() > 0) {
+        var replaces = new AtomicBoolean();
+        if (report.plan().header().overwritesData()) {
+            report.plan()
+                    .entries((entry, _) ->
+                            replaces.compareAndSet(false, entry.replacement().isPresent()));
+        }
+        if (result.waiting() > 0 && replaces.get()) {
+            terminal.say(RestoreCommandMessage.RESTORE_DATA_STAY_STOPPED, undo);
+        } else if (result.waiting() > 0) {
             terminal.say(
                     report.plan().header().overwritesData()
                             ? RestoreCommandMessage.RESTORE_DATA_INCOMPLETE

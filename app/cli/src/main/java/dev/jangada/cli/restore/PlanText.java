@@ -12,7 +12,6 @@ import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
@@ -387,7 +386,7 @@ final class PlanText {
         /** Whether an entry belongs here. Skipped objects without a difference are only counted, see {@link PlanText#skipped}. */
         private boolean belongs(PlanEntry entry) {
             return entry.action() == action
-                    && !entry.has(PlannedData.Use.OVERWRITE)
+                    && !entry.isDataOnly()
                     && (action != Action.SKIP || !entry.changes().isEmpty());
         }
 

@@ -207,7 +207,11 @@ final class RestoreJson implements RestoreOutput {
                         .put("boundPvcs", readiness.boundPvcs())
                         .put("pvcs", readiness.pvcs())
                         .putArray("notReady");
-                readiness.notReady().forEach(each -> object(notReady.addObject(), each.object()));
+                readiness.notReady().forEach(each -> {
+                    ObjectNode item = notReady.addObject();
+                    object(item, each.object());
+                    each.reason().ifPresent(why -> item.put("reason", why.code()));
+                });
             }
         }
     }

@@ -7,9 +7,11 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.PlannedRestore;
+import dev.jangada.operations.restore.ReplaceVolumes;
 import dev.jangada.operations.restore.RestoreVolume;
 import dev.jangada.operations.restore.VolumeSet;
 import dev.jangada.operations.source.SourceName;
@@ -76,6 +78,9 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
     private boolean noUndo;
 
     @Mixin
+    private ReplacementOptions replacement = new ReplacementOptions();
+
+    @Mixin
     private DryRunOption dryRun = new DryRunOption();
 
     @Mixin
@@ -92,6 +97,9 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (replacement.areChosen(spec.commandLine().getParseResult()::hasMatchedOption)) {
+            return replace(repository.cluster(jangada));
+        }
         if (Collections.frequency(List.of(!pvcs.isEmpty(), workload != null, release != null, all), true) != 1) {
             throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_WHICH_VOLUMES);
         }
@@ -130,15 +138,34 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
                     throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_NEEDS_ONE_PVC, option);
                 });
         SourceName.Live to = apply.cluster().orElse(SourceName.Live.CURRENT);
+        List<VolumeName> named = named(cluster, to);
+        String namespace = named.isEmpty()
+                ? cluster.sources().namespace(to)
+                : named.getFirst().namespace();
+        return RestoreVolume.plan(cluster, source, to, namespace, set(named), !noUndo);
+    }
+
+    private int replace(Cluster cluster) throws IOException {
+        SourceName.Live to = apply.cluster().orElse(SourceName.Live.CURRENT);
+        List<VolumeName> named = named(cluster, to);
+        ReplacementPlanner.Request request = replacement.request(
+                named.isEmpty()
+                        ? jangada.globals().namespaces()
+                        : List.of(named.getFirst().namespace()),
+                named.stream().map(VolumeName::name).toList());
+        return run(cluster, ReplaceVolumes.plan(cluster, SourceName.parse(from), to, request));
+    }
+
+    /** The PVCs in the arguments, which must be in one namespace. */
+    private List<VolumeName> named(Cluster cluster, SourceName.Live to) {
         List<VolumeName> named =
                 pvcs.stream().map(pvc -> target(cluster, to, withoutKind(pvc))).toList();
-        List<String> namespaces = named.isEmpty()
-                ? List.of(cluster.sources().namespace(to))
-                : named.stream().map(VolumeName::namespace).distinct().toList();
+        List<String> namespaces =
+                named.stream().map(VolumeName::namespace).distinct().toList();
         if (namespaces.size() > 1) {
             throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_PVCS_APART, String.join(", ", namespaces));
         }
-        return RestoreVolume.plan(cluster, source, to, namespaces.getFirst(), set(named), !noUndo);
+        return named;
     }
 
     private VolumeSet set(List<VolumeName> named) {

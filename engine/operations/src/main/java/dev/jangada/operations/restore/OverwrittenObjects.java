@@ -36,7 +36,7 @@ final class OverwrittenObjects implements ObjectSource {
     OverwrittenObjects(ObjectSource target, Plan plan) {
         this.target = target;
         plan.entries((entry, _) -> {
-            if (entry.action() == Action.CHANGE || entry.action() == Action.DELETE) {
+            if ((entry.action() == Action.CHANGE && !entry.isDataOnly()) || entry.action() == Action.DELETE) {
                 add(entry.target());
             }
             for (Consequence consequence : entry.consequences()) {

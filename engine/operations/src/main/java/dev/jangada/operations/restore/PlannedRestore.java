@@ -234,9 +234,7 @@ public record PlannedRestore(
             RestoreListener listener,
             Optional<VolumeAccess> access) {
         LiveSource cluster = liveTarget();
-        if (!plan.header().overwritesData()) {
-            saveOverwritten(tool, resume);
-        }
+        saveOverwritten(tool, resume);
         StoppedObjects.saveHeldBack(plan, folder, source);
         listener.onWave(Wave.DEFINITIONS);
         new Applier(

@@ -142,12 +142,24 @@ final class SourceData implements VolumeBackups {
                                                     .findFirst()
                                                     .orElse(""))))));
             if (entry.data().orElseThrow().paths().isEmpty()) {
-                notes.addAll(hooks(options.isPresent() ? entry.source() : entry.target()));
+                notes.addAll(hooks(
+                        options.isPresent() ? entry.source() : entry.target(), entry.has(PlannedData.Use.RESERVE)));
                 if (options.isEmpty()) {
                     notes.addAll(dumpsOf(entry));
                 }
             }
         });
+        entries.stream()
+                .filter(entry -> entry.hasReason(RestoreMessage.DATA_NO_BACKUP)
+                        || entry.hasReason(RestoreMessage.DATA_LOST_WITHOUT_BACKUP))
+                .forEach(entry -> {
+                    var name = new VolumeName(entry.namespace(), entry.name());
+                    if (missing.contains(name)) {
+                        notes.add(Reason.of(
+                                RestoreMessage.BECAUSE, volumes.missing(name).localized()));
+                    }
+                    notes.addAll(dumpsOf(entry));
+                });
         options.ifPresent(chosen -> volumes.dumps().stream()
                 .filter(backup -> !missing.contains(backup.name())
                         && DumpCommands.hasWorkload(objects, chosen.selection(), backup.name()))
@@ -201,10 +213,11 @@ final class SourceData implements VolumeBackups {
         return objects.provenance().source();
     }
 
-    private List<Reason> hooks(ObjectKey pvc) {
+    private List<Reason> hooks(ObjectKey pvc, boolean startsLater) {
         VolumeUsers users = VolumeUsers.of(objects, pvc);
         var notes = new ArrayList<Reason>();
-        boolean stopped = options.filter(RestoreOptions::stopsWorkloads).isPresent();
+        boolean stopped =
+                startsLater || options.filter(RestoreOptions::stopsWorkloads).isPresent();
         for (KubeObject user : users.workloads().isEmpty() ? users.pods() : users.workloads()) {
             RestoreHooks.Plan plan =
                     RestoreHooks.plan(user, cluster.settings().volumes().hooks());

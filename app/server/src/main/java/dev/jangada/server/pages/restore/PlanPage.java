@@ -239,7 +239,7 @@ record PlanPage(ClusterData data) {
         return entry.action().writes()
                 && !isNeeded
                 && !entry.has(PlannedData.Use.IF_EMPTY)
-                && !entry.has(PlannedData.Use.OVERWRITE)
+                && !entry.isDataOnly()
                 && !entry.has(ConsequenceType.HELM_ROLLED_BACK)
                 && !entry.hasReason(RestoreMessage.HELM_OTHER_REVISION);
     }
@@ -257,7 +257,7 @@ record PlanPage(ClusterData data) {
                 .filter(_ -> entry.writesData())
                 .flatMap(PlannedData::files)
                 .ifPresent(files -> parts.add(Html.all(format.text(
-                        entry.has(PlannedData.Use.IF_EMPTY)
+                        entry.has(PlannedData.Use.IF_EMPTY) || entry.has(PlannedData.Use.IF_LOST)
                                 ? RestorePageMessage.WITH_VOLUME_DATA_IF_EMPTY
                                 : RestorePageMessage.WITH_VOLUME_DATA,
                         format.size(files.bytes()),

@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -137,7 +138,11 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
             case ReadinessResult.NothingToCheck _ -> Html.NONE;
             case ReadinessResult.Unknown(Problem problem) ->
                 Html.all(p(Mark.UNKNOWN.with(RestorePageMessage.READINESS_UNKNOWN)), Sentences.paragraph(problem));
-            case ReadinessResult.Checked(Readiness readiness) -> counts(readiness, isStarting ? Mark.WAIT : Mark.WARN);
+            case ReadinessResult.Checked(Readiness readiness) ->
+                counts(
+                        readiness,
+                        isStarting ? Mark.WAIT : Mark.WARN,
+                        context.format().locale());
         };
         return result instanceof ReadinessResult.NothingToCheck
                 ? Html.NONE
@@ -150,7 +155,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                         when(!result.isReady(), p(link(context.here(), RestorePageMessage.READINESS_CHECK_AGAIN))));
     }
 
-    private static Html counts(Readiness readiness, Mark notReady) {
+    private static Html counts(Readiness readiness, Mark notReady, Locale locale) {
         int more = readiness.notReady().size() - MAX_NAMES;
         return Html.all(
                 when(
@@ -167,7 +172,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                                 "ul.bullets",
                                 readiness.notReady().stream()
                                         .limit(MAX_NAMES)
-                                        .map(each -> ConsequenceList.item(each.object(), each.state())),
+                                        .map(each -> ConsequenceList.item(each.object(), each.detail(locale))),
                                 when(more > 0, tag("li", text(RestorePageMessage.AND_MORE, more))))));
     }
 

@@ -43,6 +43,9 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
                             } else if (progress.dataStep(number, DataStep.WRITTEN)
                                     .isPresent()) {
                                 written.add(data);
+                            } else if (data.replacement().isPresent()) {
+                                waiting.addAndGet(
+                                        progress.isDone(number) || data.use() == PlannedData.Use.RESERVE ? 0 : 1);
                             } else if (data.use() != PlannedData.Use.OVERWRITE
                                     ? report.failures().stream()
                                             .noneMatch(failure -> failure.object()

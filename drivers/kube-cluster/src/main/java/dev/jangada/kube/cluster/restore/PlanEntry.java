@@ -206,6 +206,16 @@ public record PlanEntry(
         return data.filter(planned -> planned.use() == use).isPresent();
     }
 
+    /** Whether it restores no object, but only the volume of a PVC. */
+    public boolean isDataOnly() {
+        return data.filter(PlannedData::isDataOnly).isPresent();
+    }
+
+    /** Present if its PVC may get another volume. */
+    public Optional<PlannedData.Replacement> replacement() {
+        return data.flatMap(PlannedData::replacement);
+    }
+
     /** Whether the entry writes volume data, or finishes such a write. */
     public boolean writesData() {
         return action.writes() && data.filter(PlannedData::writes).isPresent();

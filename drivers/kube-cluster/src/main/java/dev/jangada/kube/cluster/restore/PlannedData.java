@@ -13,9 +13,15 @@ import java.util.Optional;
  * @param paths the paths in the volume that are restored; empty for the whole volume
  * @param savesCurrent whether the data that is overwritten is saved first, for an undo
  * @param isForRealPvc whether the new volume is provisioned for the PVC itself, because its StorageClass refers to it
+ * @param replacement present if only the volume of the PVC is restored, and may be another one afterwards
  */
 public record PlannedData(
-        Use use, Optional<StoredData> files, List<String> paths, boolean savesCurrent, boolean isForRealPvc) {
+        Use use,
+        Optional<StoredData> files,
+        List<String> paths,
+        boolean savesCurrent,
+        boolean isForRealPvc,
+        Optional<Replacement> replacement) {
 
     public PlannedData {
         paths = List.copyOf(paths);
@@ -23,7 +29,20 @@ public record PlannedData(
 
     /** Data for which no StorageClass needs the real PVC. */
     public PlannedData(Use use, Optional<StoredData> files, List<String> paths, boolean savesCurrent) {
-        this(use, files, paths, savesCurrent, false);
+        this(use, files, paths, savesCurrent, false, Optional.empty());
+    }
+
+    /**
+     * What creates a PVC again, because it cannot change its volume.
+     *
+     * @param pvc the PVC before the restore; that of the backup if there is none; for an undo, the one that returns
+     * @param storageClass the class of the new volume; empty if nothing can provision one
+     */
+    public record Replacement(JsonNode pvc, String storageClass) {
+
+        public String volumeName() {
+            return pvc.at("/spec/volumeName").asText("");
+        }
     }
 
     /** Where the files go. */
@@ -37,6 +56,14 @@ public record PlannedData(
         IF_EMPTY("if-empty"),
         /** Into the volume of an existing PVC, while its workloads are stopped. Without files, the workloads are only started. */
         OVERWRITE("overwrite"),
+        /** Into a new volume if that of the PVC cannot be mounted, into that one if it is empty, and otherwise nowhere. */
+        IF_LOST("if-lost"),
+        /** Into a new volume, which replaces that of the PVC. */
+        REPLACE("replace"),
+        /** Into a new volume, which waits until someone creates the PVC. */
+        RESERVE("reserve"),
+        /** There are no files: it undoes one of the last three. */
+        PREVIOUS_VOLUME("previous-volume"),
         /** Nowhere, because the volume still exists. */
         KEPT("kept");
 
@@ -59,12 +86,21 @@ public record PlannedData(
 
     /** The same data, in a volume that is provisioned for the PVC itself. */
     public PlannedData forRealPvc() {
-        return new PlannedData(use, files, paths, savesCurrent, true);
+        return new PlannedData(use, files, paths, savesCurrent, true, replacement);
+    }
+
+    public PlannedData with(Replacement other) {
+        return new PlannedData(use, files, paths, savesCurrent, isForRealPvc, Optional.of(other));
+    }
+
+    /** Whether the entry restores no object, but only the volume of its PVC. */
+    public boolean isDataOnly() {
+        return use == Use.OVERWRITE || replacement.isPresent();
     }
 
     /** Whether the entry needs a {@link VolumeAccess} instead of an ordinary write. */
     public boolean writes() {
-        return use == Use.OVERWRITE || (use != Use.KEPT && files.isPresent());
+        return isDataOnly() || (use != Use.KEPT && files.isPresent());
     }
 
     /** This record as plans and JSON output have it. */
@@ -72,6 +108,8 @@ public record PlannedData(
         ObjectNode json = Json.object().put("use", use.code());
         files.ifPresent(stored -> json.set("files", stored.toJson()));
         paths.forEach(path -> json.withArrayProperty("paths").add(path));
+        replacement.ifPresent(
+                found -> json.put("storageClass", found.storageClass).set("pvc", found.pvc));
         if (isForRealPvc) {
             json.put("forRealPvc", true);
         }
@@ -84,6 +122,9 @@ public record PlannedData(
                 Optional.of(json.path("files")).filter(JsonNode::isObject).map(StoredData::of),
                 json.path("paths").valueStream().map(JsonNode::asText).toList(),
                 json.path("savesCurrent").asBoolean(),
-                json.path("forRealPvc").asBoolean());
+                json.path("forRealPvc").asBoolean(),
+                Optional.ofNullable(json.get("pvc"))
+                        .map(pvc ->
+                                new Replacement(pvc, json.path("storageClass").asText())));
     }
 }

@@ -141,6 +141,30 @@ public enum RestoreMessage implements Message, Coded {
     MOUNTS_INCOMPLETE_DATA("mounts-incomplete-data"),
     DATA_NOT_SAVED("data-not-saved"),
     DATA_HOOK_FAILED("data-hook-failed"),
+    DATA_VOLUME_GONE("data-volume-gone"),
+    AWAITING_CLASS("awaiting-class"),
+    AWAITING_OLD_VOLUMES("awaiting-old-volumes"),
+    DATA_CLASS_BROKEN("data-class-broken"),
+    DATA_LOSS_UNKNOWN("data-loss-unknown"),
+    DATA_NO_PROVISIONER("data-no-provisioner"),
+    NO_SUCH_CLASS("no-such-class"),
+    NO_PVC_SELECTED("no-pvc-selected"),
+    DATA_NO_BACKUP("data-no-backup"),
+    DATA_WITHOUT_BACKUP("data-without-backup"),
+    DATA_LOST_WITHOUT_BACKUP("data-lost-without-backup"),
+    DATA_SHOW_CLAIMS("data-show-claims"),
+    DATA_OLD_VOLUMES("data-old-volumes"),
+    DATA_OTHER_CLASS("data-other-class"),
+    DATA_CLAIMED("data-claimed"),
+    DATA_NOT_CLAIMED_YET("data-not-claimed-yet"),
+    DATA_SAME_VOLUME("data-same-volume"),
+    DATA_MANUAL_VOLUME("data-manual-volume"),
+    DATA_CLASS_MISSING("data-class-missing"),
+    DATA_NO_PREVIOUS_VOLUME("data-no-previous-volume"),
+    STORAGE_STATE("storage-state"),
+    STEPS_OF_LONGHORN("steps-of-longhorn"),
+    OLD_VOLUMES_OF_LONGHORN("old-volumes-of-longhorn"),
+    STEPS_OF_ROOK("steps-of-rook"),
     AWAITING_HELPERS("awaiting-helpers"),
     AWAITING_USERS("awaiting-users"),
     NO_SUCH_RELEASE("no-such-release"),
@@ -165,7 +189,10 @@ public enum RestoreMessage implements Message, Coded {
 
     /** Whether a note matters only after the restore, and is shown with its report instead of its plan. */
     public boolean concernsLaterUse() {
-        return this == FIELD_MANAGERS_UNKNOWN;
+        return this == FIELD_MANAGERS_UNKNOWN
+                || this == DATA_OLD_VOLUMES
+                || this == OLD_VOLUMES_OF_LONGHORN
+                || this == DATA_SHOW_CLAIMS;
     }
 
     /** Whether a note is about a database dump. Its arguments are the dump and a command, with which the sentence ends. */

@@ -91,7 +91,7 @@ public record StorageClassFacts(String name, Map<String, String> parameters) {
 
     /** Whether the provisioner derives the same directory from two PVCs, because its pattern has nothing in which they differ. */
     public boolean givesSameDirectory(JsonNode pvc, JsonNode other) {
-        String pattern = parameters.getOrDefault("pathpattern", parameters.getOrDefault("subdir", ""));
+        String pattern = directoryPattern();
         return PVC_TEMPLATE.matcher(pattern).find()
                 && !VOLUME_TEMPLATE.matcher(pattern).find()
                 && Stream.of("namespace", "name", "labels", "annotations")
@@ -136,11 +136,20 @@ public record StorageClassFacts(String name, Map<String, String> parameters) {
                 });
     }
 
+    private String directoryPattern() {
+        return parameters.getOrDefault("pathpattern", parameters.getOrDefault("subdir", ""));
+    }
+
+    /** Whether a new volume can be an existing directory, because its name does not include that of the volume. */
+    public boolean choosesDirectory() {
+        return !directoryPattern().isEmpty()
+                && !VOLUME_TEMPLATE.matcher(directoryPattern()).find();
+    }
+
     /** Whether a PVC with a new name in a new namespace can get a directory that exists, because the pattern has neither of them. */
     public boolean mayReuseDirectory() {
-        String pattern = parameters.getOrDefault("pathpattern", parameters.getOrDefault("subdir", ""));
-        return !pattern.isEmpty()
-                && !VOLUME_TEMPLATE.matcher(pattern).find()
+        String pattern = directoryPattern();
+        return choosesDirectory()
                 && !Pattern.compile("(?i)pvc\\.(metadata\\.)?name(space)?\\b")
                         .matcher(pattern)
                         .find();

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** A stand-in for the volume backups and the files on the nodes. The content of a volume is one word. */
@@ -33,6 +34,9 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
 
     /** Runs when a volume is half written. */
     volatile Runnable whileWriting = () -> {};
+
+    /** Sees each helper Pod with the first of its PVCs, and may change it. */
+    volatile BiConsumer<ObjectNode, KubeObject> beforeHelper = (_, _) -> {};
 
     /** The PVC with this name has no backup. */
     static final String WITHOUT_BACKUP = "lost";
@@ -76,6 +80,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                     .putObject("persistentVolumeClaim")
                     .put("claimName", pvc.name());
         }
+        beforeHelper.accept(pod, pvcs.getFirst());
         return pod;
     }
 

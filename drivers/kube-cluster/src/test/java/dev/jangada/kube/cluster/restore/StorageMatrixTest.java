@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.plan.Planner;
+import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.Provenance;
@@ -200,6 +201,32 @@ class StorageMatrixTest {
                 .extracting(plan -> RestoreTarget.entry(plan, "data"))
                 .allMatch(entry ->
                         entry.action() == Action.CANNOT && entry.hasReason(RestoreMessage.DATA_COPY_SHARES_DIRECTORY));
+    }
+
+    @Test
+    void anotherClusterDoesNotGetTheStateOfTheStorageSystem() {
+        for (Accident accident : List.of(Accident.OTHER_CLUSTER, Accident.NAMESPACE_DELETED)) {
+            World world = world(StorageKind.CEPH_RBD);
+            ObjectNode monitor = StorageKind.CEPH_RBD.claim("9");
+            monitor.withObjectProperty("metadata")
+                    .put("name", "mon-a")
+                    .putArray("ownerReferences")
+                    .add(Made.yaml(
+                            "{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook, uid: u, controller: true}"));
+            world.backup.add(monitor);
+            world.suffer(accident);
+
+            assertThat(RestoreTarget.entry(world.plan(true, RestoreOptions.DEFAULT), "mon-a")
+                            .hasReason(RestoreMessage.STORAGE_STATE))
+                    .isEqualTo(accident == Accident.OTHER_CLUSTER);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(StorageKind.class)
+    void csiStorageOnTheHostsIsRecognized(StorageKind kind) {
+        assertThat(ClusterStorage.hasVolume(world(kind).volume))
+                .isEqualTo(kind.name().matches("(LONGHORN|CEPH|OPENEBS|TOPOLVM).*"));
     }
 
     private World world(StorageKind kind) {

@@ -84,6 +84,10 @@ abstract class VolumeDataTarget extends RestoreTarget {
 
     /** Applies a plan until the server has done a number of writes. Nothing gets through afterwards, as after a kill. */
     boolean applyUntil(Plan plan, ObjectSource source, int writes) {
+        return applyUntil(plan, source, writes, TIMEOUT);
+    }
+
+    boolean applyUntil(Plan plan, ObjectSource source, int writes, Duration wait) {
         var count = new AtomicInteger();
         try (FaultProxy proxy = FaultProxy.before(cluster);
                 LiveSource target = LiveCluster.open(
@@ -95,7 +99,7 @@ abstract class VolumeDataTarget extends RestoreTarget {
                 }
                 return request.isWrite() && count.incrementAndGet() == writes ? Fault.loseAnswer() : Fault.NONE;
             });
-            Throwable thrown = catchThrowable(() -> apply(plan, source, target, TIMEOUT));
+            Throwable thrown = catchThrowable(() -> apply(plan, source, target, wait));
             assertThat(thrown == null || (thrown instanceof Problem && count.get() >= writes))
                     .as("%s", thrown)
                     .isTrue();

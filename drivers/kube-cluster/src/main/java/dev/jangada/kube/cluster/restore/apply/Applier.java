@@ -27,6 +27,7 @@ import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.cluster.restore.data.DataRun;
 import dev.jangada.kube.cluster.restore.data.SetOverwriter;
 import dev.jangada.kube.cluster.restore.data.VolumeFiller;
+import dev.jangada.kube.cluster.restore.data.VolumeReplacer;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.RestoreOrder;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
@@ -343,6 +344,7 @@ public final class Applier {
         /** Passes on the PVCs that get data. Those with new volumes are created when their wave ends, in groups by their Pods. */
         private void addData(PlanBlock block) {
             var overwritten = new ArrayList<Numbered>();
+            var replaced = new ArrayList<Numbered>();
             block.entries(numbered -> {
                 PlanEntry entry = numbered.entry();
                 int number = numbered.number();
@@ -350,7 +352,9 @@ public final class Applier {
                     return;
                 }
                 boolean overwrites = entry.has(PlannedData.Use.OVERWRITE);
-                if (journal.progress().isDone(number)) {
+                if (entry.replacement().isPresent()) {
+                    replaced.add(numbered);
+                } else if (journal.progress().isDone(number)) {
                     journal.progress()
                             .dataStep(number, DataStep.WRITTEN)
                             .filter(_ -> !overwrites)
@@ -366,6 +370,9 @@ public final class Applier {
                 }
             });
             new SetOverwriter(data, plan.header(), overwritten).run().forEach(journal::writeResult);
+            if (!replaced.isEmpty()) {
+                new VolumeReplacer(data, plan.header(), filler, replaced).run();
+            }
         }
 
         private boolean isToWrite(Numbered numbered) {

@@ -43,8 +43,8 @@ public final class DataMarks {
         return object.tree().path("metadata").path("labels").path(RESTORE_LABEL).asText("");
     }
 
-    /** Whether a Pod is a helper Pod of a restore, or one of a backup, which only reads. */
-    static boolean isHelper(KubeObject pod) {
+    /** Whether a Pod or PVC belongs to the work of a restore, or to that of a backup, which only reads. */
+    public static boolean isHelper(KubeObject pod) {
         JsonNode labels = pod.tree().at("/metadata/labels");
         return labels.has(RESTORE_LABEL) || labels.has(BACKUP_HELPER);
     }

@@ -189,6 +189,7 @@ public final class DataRun {
         plan.entries((entry, number) -> {
             if (entry.writesData()
                     && entry.data().orElseThrow().paths().isEmpty()
+                    && !entry.has(PlannedData.Use.RESERVE)
                     && progress.isDone(number)
                     && progress.dataStep(number, DataStep.KEPT).isEmpty()
                     && progress.dataStep(number, DataStep.HOOKS_RUN).isEmpty()) {

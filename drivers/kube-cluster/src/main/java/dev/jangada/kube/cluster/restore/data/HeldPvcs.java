@@ -132,9 +132,12 @@ final class HeldPvcs {
         return "pvc-" + objects.create(pvc);
     }
 
-    private ObjectNode temporaryManifest(Claim claim) {
+    ObjectNode temporaryManifest(Claim claim) {
         // The volume must suit the PVC that gets it, and provisioners read its labels and annotations.
-        JsonNode model = objects.find(claim.key()).orElse(claim.desired()).tree();
+        JsonNode model = objects.find(claim.key())
+                .filter(_ -> !claim.onlyReserves())
+                .orElse(claim.desired())
+                .tree();
         ObjectNode pvc = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
         pvc.putObject("metadata")
                 .put("namespace", claim.key().namespace())
@@ -155,7 +158,9 @@ final class HeldPvcs {
 
     /** Makes the real PVC name a volume that it cannot have yet. Someone else may create the PVC at any moment. */
     void hold(Claim claim, String volume) {
-        claimVolume(claim, volume, /* holds= */ true);
+        if (!claim.onlyReserves()) {
+            claimVolume(claim, volume, /* holds= */ true);
+        }
     }
 
     /**
@@ -200,7 +205,7 @@ final class HeldPvcs {
                 && !pvc.tree().at("/status/phase").asText().equals("Bound");
     }
 
-    private static boolean isTerminating(KubeObject object) {
+    static boolean isTerminating(KubeObject object) {
         return object.tree().path("metadata").has("deletionTimestamp");
     }
 
@@ -210,6 +215,11 @@ final class HeldPvcs {
      */
     void handOver(Claim claim) {
         String volume = writtenVolume(claim).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
+        if (claim.onlyReserves()) {
+            objects.updateVolume(volume, tree -> ReservedVolumes.mark(tree, claim.key(), run.id));
+            objects.find(temporary(claim)).ifPresent(pvc -> objects.delete(pvc, DataRun.DELETION_TIMEOUT));
+            return;
+        }
         Optional<KubeObject> real = objects.find(claim.key());
         switch (stateOf(real, volume)) {
             case WITHOUT_VOLUME -> {

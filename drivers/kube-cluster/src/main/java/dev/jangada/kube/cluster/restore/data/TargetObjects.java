@@ -72,7 +72,9 @@ final class TargetObjects {
 
     /** Changes a PersistentVolume, as {@link #update}. */
     void updateVolume(String name, Consumer<ObjectNode> change) {
-        update(new ObjectKey(RestoredKinds.PV, "", name), change);
+        if (!name.isEmpty()) {
+            update(new ObjectKey(RestoredKinds.PV, "", name), change);
+        }
     }
 
     /** Creates an object whose name belongs to this restore, unless it exists, and returns its uid. */

@@ -86,6 +86,11 @@ public final class VolumeFiller {
         PlannedData data() {
             return numbered.entry().data().orElseThrow();
         }
+
+        /** Whether its volume is only reserved, and the PVC is left to others. */
+        boolean onlyReserves() {
+            return data().replacement().isPresent();
+        }
     }
 
     /** The PVCs of one helper Pod. */
@@ -128,6 +133,10 @@ public final class VolumeFiller {
         this.held = new HeldPvcs(run, binder);
         this.real = new RealPvcs(run, held);
         this.volumes = new EmptyVolumes(run, source);
+    }
+
+    HeldPvcs held() {
+        return held;
     }
 
     /** Adds a PVC for {@link #hold}. */

@@ -92,7 +92,7 @@ final class VolumeOverwriter {
                 .orElseGet(() -> EntryResult.done(number, Outcome.CHANGED, pvc(), List.of()));
     }
 
-    private KubeObject pvc() {
+    KubeObject pvc() {
         return objects.find(key)
                 .filter(live -> entry.live()
                         .filter(planned -> planned.uid().equals(live.uid()))
@@ -108,10 +108,16 @@ final class VolumeOverwriter {
             // Some paths do not complete what another restore has begun.
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
+        findUsers();
+        node = findNode(pvc);
+        if (data.use() == PlannedData.Use.OVERWRITE) {
+            requireNoNeighbours(pvc, node);
+        }
+    }
+
+    void findUsers() {
         users = VolumeUsers.of(cluster, key);
         requireNone(users.obstacle());
-        node = findNode(pvc);
-        requireNoNeighbours(pvc, node);
     }
 
     /** Saves the current files and writes. The PVC stays marked as incomplete. */
@@ -229,7 +235,7 @@ final class VolumeOverwriter {
         }
     }
 
-    private static DataFailure cameBack(KubeObject object) {
+    static DataFailure cameBack(KubeObject object) {
         return new DataFailure(
                 RestoreMessage.DATA_USER_CAME_BACK, object.key().toString(), VolumeUsers.startedBy(object));
     }
@@ -262,7 +268,7 @@ final class VolumeOverwriter {
     }
 
     /** The helper Pod goes where the application can run. */
-    private KubeObject mount() {
+    Placement placement() {
         Optional<KubeObject> user =
                 Stream.concat(users.workloads().stream(), users.pods().stream()).findFirst();
         ObjectNode workload = user.map(KubeObject::tree).orElseGet(Json::object);
@@ -277,8 +283,12 @@ final class VolumeOverwriter {
         if (!node.isEmpty()) {
             template.withObjectProperty("spec").put("nodeName", node);
         }
+        return new Placement(Set.of(key.name()), "", template);
+    }
+
+    private KubeObject mount() {
         List<String> pvcs = List.of(key.name());
-        ObjectKey helper = run.startHelper(List.of(pvc()), new Placement(Set.copyOf(pvcs), "", template), "");
+        ObjectKey helper = run.startHelper(List.of(pvc()), placement(), "");
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
         while (true) {
             Optional<KubeObject> running = run.running(helper);

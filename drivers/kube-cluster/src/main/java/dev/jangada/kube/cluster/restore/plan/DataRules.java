@@ -20,6 +20,7 @@ import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.kube.cluster.storage.StorageClassFacts;
 import dev.jangada.kube.cluster.storage.StorageLocation;
 import dev.jangada.kube.model.KubeObject;
@@ -109,6 +110,16 @@ final class DataRules {
         this.sameCluster = sameCluster;
         this.nodes = new VolumeNodes(target);
         this.classes = new StorageClasses(target, objects);
+    }
+
+    /** Why an object of a storage system is not for this target. A user who names it may be adopting disks that have survived. */
+    Optional<Reason> whyStateIsSkipped(KubeObject source) {
+        return !sameCluster
+                        && !options.has(RestoreFlag.VERBATIM)
+                        && options.selection().names().isEmpty()
+                        && ClusterStorage.isInternal(source)
+                ? Optional.of(Reason.of(RestoreMessage.STORAGE_STATE))
+                : Optional.empty();
     }
 
     /** The verdict about an object of the source, if it is a PVC. */
@@ -309,7 +320,10 @@ final class DataRules {
         if (former.fate() == FormerVolume.Fate.RESTORABLE && !former.hasNode()) {
             return Verdict.cannot(true, Reason.of(RestoreMessage.DATA_MANUAL_VOLUME_WITHOUT_NODE, former.name()));
         }
-        return claim.live().isEmpty() && isMountedFirst(former)
+        boolean mayMount = former.isReleased()
+                ? hostObstacle().isEmpty()
+                : claim.live().isEmpty() && former.fate() == FormerVolume.Fate.RESTORABLE;
+        return mayMount && isMountedFirst(former)
                 ? planned(false, PlannedData.Use.IF_EMPTY, claim, Optional.empty())
                 : planned(false, PlannedData.Use.KEPT, claim, rebinding(claim));
     }
@@ -323,10 +337,9 @@ final class DataRules {
         };
     }
 
-    /** Whether a restored PersistentVolume is mounted before its PVC gets it, which shows that its storage exists. */
+    /** Whether a restored or released PersistentVolume is mounted before its PVC gets it, which shows that its storage exists. */
     private boolean isMountedFirst(FormerVolume former) {
-        if (former.fate() != FormerVolume.Fate.RESTORABLE
-                || !former.tree().path("spec").has("claimRef")
+        if (!former.tree().path("spec").has("claimRef")
                 || !objects.isRestored(new ObjectKey(RestoredKinds.PV, "", former.name()))) {
             return false;
         }
@@ -338,7 +351,8 @@ final class DataRules {
         boolean isShareable =
                 former.location().filter(place -> !place.path().isEmpty()).isPresent()
                         && !former.tree().path("spec").has("iscsi");
-        return (sameCluster || isShareable) && hostObstacle().isEmpty();
+        return (sameCluster || isShareable || former.isReleased())
+                && hostObstacle().isEmpty();
     }
 
     private Verdict newVolume(Claim claim) {
@@ -383,6 +397,9 @@ final class DataRules {
             return warning(ConsequenceType.VOLUME_WITHOUT_NODE, claim.key(), former.name());
         }
         return former.fate() == FormerVolume.Fate.RESTORABLE
+                        || (claim.files().isPresent()
+                                && claim.bound().isEmpty()
+                                && former.fate() == FormerVolume.Fate.USABLE)
                 ? warning(ConsequenceType.VOLUME_NOT_CHECKED, claim.key(), former.whereabouts())
                 : Optional.empty();
     }

@@ -43,6 +43,11 @@ record FormerVolume(String name, Fate fate, JsonNode tree, boolean hasNode) {
         return isProvisioned(tree);
     }
 
+    /** Whether the target has it, and it still names a PVC that was deleted. */
+    boolean isReleased() {
+        return fate == Fate.USABLE && tree.at("/spec/claimRef").hasNonNull("uid");
+    }
+
     boolean isDirectoryOnNode() {
         return location().filter(StorageLocation::isOnNode).isPresent();
     }
@@ -86,7 +91,7 @@ record FormerVolume(String name, Fate fate, JsonNode tree, boolean hasNode) {
         };
     }
 
-    private static boolean isProvisioned(JsonNode volume) {
+    static boolean isProvisioned(JsonNode volume) {
         return volume.at("/metadata/annotations").has("pv.kubernetes.io/provisioned-by");
     }
 

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlanEntry.Live;
 import dev.jangada.kube.cluster.restore.PlanWriter;
 import dev.jangada.kube.cluster.restore.PlannedChange;
+import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
@@ -149,7 +150,9 @@ final class KindPlanner {
                 .filter(_ -> !context.inventory().isTerminating(desired.namespace())
                         && !context.inventory().isTerminating(kind.groupKind()));
         DataRules.Verdict data = context.data().ofClaim(source);
-        Optional<Reason> obstacle = data.obstacle()
+        Optional<Reason> obstacle = context.data()
+                .whyStateIsSkipped(source)
+                .or(data::obstacle)
                 .or(() -> context.data().ofVolume(source).whyVolumeIsSkipped())
                 .or(() -> volumes.obstacle(kind.groupKind(), desired, found.isPresent()))
                 .or(() -> found.isEmpty() ? helm.obstacle(desired) : Optional.empty());
@@ -169,7 +172,8 @@ final class KindPlanner {
             create(source, desired, fingerprint);
         } else if (found.get().terminating()) {
             createAfterDeletion(source, desired, fingerprint, found.get().live());
-        } else if (data.getsNewVolume()) {
+        } else if (data.getsNewVolume()
+                || data.data().filter(PlannedData::writes).isPresent()) {
             // The PVC exists without a volume. Only that is added.
             add(
                     block,

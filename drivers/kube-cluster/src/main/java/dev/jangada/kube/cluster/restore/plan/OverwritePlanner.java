@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /** Plans to write backed-up files into the volumes of existing PVCs. The plan has one entry for each. */
 public final class OverwritePlanner {
-    private static final RestoreOptions OPTIONS =
+    static final RestoreOptions OPTIONS =
             RestoreOptions.DEFAULT.with(Set.of(RestoreFlag.MANAGED_FIELDS, RestoreFlag.VOLUME_DATA));
 
     /** Of what follows from stopping a workload, what the user must know besides the stop itself. */
@@ -216,7 +216,7 @@ public final class OverwritePlanner {
         return data.savesCurrent() ? ConsequenceType.PATHS_OVERWRITTEN : ConsequenceType.PATHS_OVERWRITTEN_UNSAVED;
     }
 
-    private List<Consequence> ofStopping(VolumeUsers users, KubeObject workload) {
+    List<Consequence> ofStopping(VolumeUsers users, KubeObject workload) {
         ObjectNode stopped = workload.tree();
         users.stop(stopped);
         PlanEntry write = builder(Action.CHANGE, workload.key(), workload)
@@ -232,11 +232,11 @@ public final class OverwritePlanner {
                 .toList();
     }
 
-    private PlanEntry cannot(ObjectKey from, KubeObject pvc, Reason reason) {
+    PlanEntry cannot(ObjectKey from, KubeObject pvc, Reason reason) {
         return builder(Action.CANNOT, from, pvc).reason(reason).build();
     }
 
-    private PlanEntry.Builder builder(Action action, ObjectKey from, KubeObject live) {
+    PlanEntry.Builder builder(Action action, ObjectKey from, KubeObject live) {
         return PlanEntry.builder(action, target.kind(live.groupKind()).orElseThrow(), from, live.key())
                 .live(Optional.of(new PlanEntry.Live(live.uid(), live.resourceVersion(), key.of(live))));
     }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The StorageClasses that the target has, or gets from the source. Lists them once, when needed. Thread-safe. */
@@ -37,6 +38,22 @@ final class StorageClasses {
         }
         return StorageClassFacts.of(
                 Optional.ofNullable(live().get(name)).or(() -> inSource(name)).orElse(MissingNode.getInstance()));
+    }
+
+    /** The provisioner of a class of the target; empty if there is no such class, or its volumes are created by hand. */
+    Optional<String> provisioner(String name) {
+        return Optional.ofNullable(live().get(name))
+                .map(found -> found.path("provisioner").asText())
+                .filter(found -> !found.equals("kubernetes.io/no-provisioner"));
+    }
+
+    /** The classes of the target that have a provisioner, as a list for a message. */
+    String dynamic() {
+        String names = live().keySet().stream()
+                .filter(name -> provisioner(name).isPresent())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "-" : names;
     }
 
     private Optional<JsonNode> inSource(String name) {

@@ -57,6 +57,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans to undo a restore: objects that it created are deleted, objects that it changed or deleted are put back from the saved ones. Objects
@@ -97,6 +98,7 @@ public final class UndoPlanner {
     /** The namespaces in which the restore may have left helper Pods and temporary PVCs. */
     private final Set<String> dataNamespaces = new TreeSet<>();
 
+    private @Nullable ReplacementUndo replacements;
     private boolean writesData;
 
     /**
@@ -304,12 +306,24 @@ public final class UndoPlanner {
             return Optional.empty();
         }
         Optional<Written> written = index.find(number);
+        if (entry.replacement().isPresent()) {
+            dataNamespaces.add(entry.namespace());
+            if (replacements == null) {
+                replacements = new ReplacementUndo(target, overwrites, restore.id());
+            }
+            return replacements.of(entry, live);
+        }
+        if (plan.header().overwritesData() && entry.action() == Action.CREATE) {
+            // The namespaces and Secrets of reserved volumes belong to their applications by now.
+            return Optional.empty();
+        }
         if (entry.has(PlannedData.Use.OVERWRITE)) {
             Optional<PlanEntry> undo = live.flatMap(pvc -> overwrites.undo(numbered, progress, pvc));
             undo.ifPresent(overwritten::add);
             return undo;
         }
-        if (entry.has(PlannedData.Use.NEW_VOLUME) || entry.has(PlannedData.Use.IF_EMPTY)) {
+        boolean isRebound = entry.updateStrategy().equals(Optional.of(UpdateStrategy.REBIND_VOLUME));
+        if (entry.has(PlannedData.Use.NEW_VOLUME) || (entry.has(PlannedData.Use.IF_EMPTY) && !isRebound)) {
             if (entry.writesData()) {
                 dataNamespaces.add(entry.namespace());
             }

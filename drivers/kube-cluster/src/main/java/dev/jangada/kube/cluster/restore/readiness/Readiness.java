@@ -1,7 +1,10 @@
 package dev.jangada.kube.cluster.restore.readiness;
 
+import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.model.ObjectKey;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Whether the workloads and PVCs of a restore work, at one moment.
@@ -22,7 +25,17 @@ public record Readiness(long readyPods, long wantedPods, long boundPvcs, long pv
      *
      * @param state ready and wanted Pods as kubectl shows them, such as {@code 1/3}, {@code NotFound}, or empty for a PVC that is not bound
      */
-    public record NotReady(ObjectKey object, String state) {}
+    public record NotReady(ObjectKey object, String state, Optional<Reason> reason) {
+
+        public NotReady(ObjectKey object, String state) {
+            this(object, state, Optional.empty());
+        }
+
+        /** Why a PVC has not claimed its reserved volume, or else the state. */
+        public String detail(Locale locale) {
+            return reason.map(why -> why.in(locale)).orElse(state);
+        }
+    }
 
     /** Whether all wanted Pods are ready and all PVCs are bound. */
     public boolean isReady() {

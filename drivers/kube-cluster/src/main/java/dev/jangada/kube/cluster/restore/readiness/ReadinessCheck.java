@@ -3,9 +3,13 @@ package dev.jangada.kube.cluster.restore.readiness;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
@@ -14,8 +18,10 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +44,8 @@ public final class ReadinessCheck {
 
     private final Map<GroupKind, Set<ObjectKey>> objects = new TreeMap<>();
 
+    private final Set<ObjectKey> reservedFor = new HashSet<>();
+
     private record Count(long ready, long wanted) {}
 
     /**
@@ -53,6 +61,9 @@ public final class ReadinessCheck {
                     .filter(workload -> CHECKED_KINDS.contains(workload.groupKind()))
                     .forEach(workload -> objects.computeIfAbsent(workload.groupKind(), _ -> new TreeSet<>())
                             .add(workload));
+            if (entry.has(PlannedData.Use.RESERVE)) {
+                reservedFor.add(entry.target());
+            }
             GroupKind kind = entry.kind().groupKind();
             if (CHECKED_KINDS.contains(kind) && entry.action() != Action.DELETE && entry.action() != Action.SKIP) {
                 objects.computeIfAbsent(kind, _ -> new TreeSet<>()).add(entry.target());
@@ -71,6 +82,8 @@ public final class ReadinessCheck {
      * @throws Problem if the cluster cannot be read
      */
     public Readiness check(ObjectSource cluster) {
+        Optional<ReservedVolumes> reserved =
+                Optional.of(cluster).filter(_ -> !reservedFor.isEmpty()).map(ReservedVolumes::new);
         long readyPods = 0;
         long wantedPods = 0;
         long boundPvcs = 0;
@@ -79,6 +92,12 @@ public final class ReadinessCheck {
             boolean isPvc = kind.getKey().equals(RestoredKinds.PVC);
             Map<ObjectKey, Count> counts = read(cluster, kind.getKey(), kind.getValue());
             for (ObjectKey key : kind.getValue()) {
+                Optional<Reason> unclaimed = reserved.filter(_ -> reservedFor.contains(key))
+                        .flatMap(volumes -> whyUnclaimed(cluster, volumes, key));
+                if (unclaimed.isPresent()) {
+                    notReady.add(new Readiness.NotReady(key, "", unclaimed));
+                    continue;
+                }
                 Count count = counts.getOrDefault(key, new Count(0, 1));
                 boundPvcs += isPvc ? count.ready() : 0;
                 readyPods += isPvc ? 0 : count.ready();
@@ -95,6 +114,15 @@ public final class ReadinessCheck {
                 boundPvcs,
                 objects.getOrDefault(RestoredKinds.PVC, Set.of()).size(),
                 notReady);
+    }
+
+    private static Optional<Reason> whyUnclaimed(ObjectSource cluster, ReservedVolumes volumes, ObjectKey key) {
+        return volumes.waitingFor(key)
+                .flatMap(_ -> cluster.kinds()
+                        .find(RestoredKinds.PVC)
+                        .flatMap(kind -> cluster.get(kind, key.namespace(), key.name()))
+                        .map(volumes::whyUnclaimed)
+                        .orElse(Optional.of(Reason.of(RestoreMessage.DATA_NOT_CLAIMED_YET))));
     }
 
     private static Map<ObjectKey, Count> read(ObjectSource cluster, GroupKind kind, Set<ObjectKey> keys) {

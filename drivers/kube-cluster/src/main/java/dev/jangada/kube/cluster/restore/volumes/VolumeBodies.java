@@ -173,6 +173,15 @@ public final class VolumeBodies {
         return patch;
     }
 
+    /** Takes back {@link #retain}. That is safe for a volume that is bound, or is available and names no uid. */
+    public static void restorePolicy(ObjectNode volume) {
+        String policy = deferredPolicy(KubeObject.of(volume));
+        if (!policy.isEmpty()) {
+            volume.withObject("/metadata/annotations").remove(List.of(RECLAIM_POLICY, RETAINED_FOR));
+            volume.withObjectProperty("spec").put(POLICY_FIELD, policy);
+        }
+    }
+
     /** A patch that gives a bound volume its own policy. */
     static ObjectNode policyPatch(KubeObject volume, String policy) {
         ObjectNode patch = Json.object();

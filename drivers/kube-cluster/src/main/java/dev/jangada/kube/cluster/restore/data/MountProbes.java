@@ -1,0 +1,123 @@
+package dev.jangada.kube.cluster.restore.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
+import dev.jangada.kube.cluster.storage.StorageClassFacts;
+import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds out with helper Pods whether a StorageClass works, and what has become of volumes that may be lost. */
+final class MountProbes {
+
+    /** The volume is in use elsewhere, or the kubelet only says that it still waits. */
+    private static final Pattern NOT_OF_A_LOSS = Pattern.compile(
+            "Multi-Attach|Waiting for detach|still being used|already mounted|^Unable to attach or mount");
+
+    private static final Pattern DRIVER_MISSING = Pattern.compile("registered CSI drivers|does not contain driver");
+
+    private final DataRun run;
+    private final TargetObjects objects;
+
+    MountProbes(DataRun run) {
+        this.run = run;
+        this.objects = run.objects;
+    }
+
+    /**
+     * Provisions and mounts a volume, and deletes it again. Until that works, a volume that has survived cannot be mounted either.
+     *
+     * @param pvc a temporary PVC, which gets another name
+     */
+    void requireWorkingClass(ObjectNode pvc, Placement placement) {
+        ObjectKey key = DataMarks.temporaryPvc(KubeObject.of(pvc).key(), run.id);
+        String storageClass = pvc.at("/spec/storageClassName").asText();
+        List<String> names = List.of(key.name());
+        pvc.withObjectProperty("metadata").put("name", key.name());
+        run.listener.onWait(Reason.of(RestoreMessage.AWAITING_CLASS, storageClass));
+        objects.find(key)
+                .filter(HeldPvcs::isTerminating)
+                .ifPresent(left -> objects.delete(left, DataRun.DELETION_TIMEOUT));
+        var _ = objects.create(pvc);
+        Optional<DataFailure> failure = Optional.empty();
+        ObjectKey helper = run.startHelper(List.of(KubeObject.of(pvc)), placement, "");
+        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
+        while (failure.isEmpty() && run.running(helper).isEmpty()) {
+            if (pauses.isOver()) {
+                failure = Optional.of(new DataFailure(
+                        RestoreMessage.DATA_CLASS_BROKEN,
+                        storageClass,
+                        run.whyPending(key.namespace(), Optional.of(helper), names)));
+            }
+            pauses.sleep();
+        }
+        run.removeHelpers(key.namespace(), names);
+        objects.find(key).ifPresent(test -> discard(test, storageClass));
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    /** A pattern may have led to a directory that has files, and an available volume may have been bound. Those are retained. */
+    private void discard(KubeObject test, String storageClass) {
+        String volume = DataMarks.volumeName(test);
+        boolean isNew = volume.contains(test.uid())
+                && objects.find(new ObjectKey(StorageClassFacts.KIND, "", storageClass))
+                        .filter(found -> !StorageClassFacts.of(found.tree()).choosesDirectory())
+                        .isPresent();
+        objects.updateVolume(
+                volume,
+                isNew
+                        ? tree -> tree.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Delete")
+                        : VolumeBodies::retain);
+        objects.delete(test, DataRun.DELETION_TIMEOUT);
+    }
+
+    /**
+     * Fails unless it is the volume that keeps a helper Pod from running. A full node or a missing image says nothing about it.
+     *
+     * @param needsDriver whether the class is meant to work, so that a driver that is missing on one node says nothing either
+     */
+    void requireFailedMount(ObjectKey helper, String pvc, boolean needsDriver) {
+        List<JsonNode> events = TargetObjects.list(
+                        objects.target().source(),
+                        new GroupKind("", "Event"),
+                        helper.namespace(),
+                        event ->
+                                event.tree().at("/involvedObject/name").asText().equals(helper.name()))
+                .stream()
+                .<JsonNode>map(KubeObject::tree)
+                .toList();
+        if (!showFailedMount(events, needsDriver)) {
+            throw new DataFailure(
+                    RestoreMessage.DATA_LOSS_UNKNOWN,
+                    run.whyPending(helper.namespace(), Optional.of(helper), List.of(pvc)));
+        }
+    }
+
+    /** The kubelet creates the sandbox and pulls the image only after it has mounted the volumes. */
+    static boolean showFailedMount(List<JsonNode> events, boolean needsDriver) {
+        List<String> reasons =
+                events.stream().map(event -> event.path("reason").asText()).toList();
+        String failed = reasons.contains("SuccessfulAttachVolume")
+                ? "FailedMount|FailedMapVolume"
+                : "FailedMount|FailedMapVolume|FailedAttachVolume";
+        return reasons.stream()
+                        .noneMatch(reason ->
+                                reason.matches("FailedCreatePodSandBox|Pull(ing|ed)|Failed|ErrImageNeverPull"))
+                && events.stream()
+                        .filter(event -> event.path("reason").asText().matches(failed))
+                        .map(event -> event.path("message").asText())
+                        .anyMatch(message -> !NOT_OF_A_LOSS.matcher(message).find()
+                                && !(needsDriver
+                                        && DRIVER_MISSING.matcher(message).find()));
+    }
+}

@@ -1,0 +1,290 @@
+package dev.jangada.kube.cluster.restore.plan;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.kube.cluster.restore.Action;
+import dev.jangada.kube.cluster.restore.FingerprintKey;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlanEntry;
+import dev.jangada.kube.cluster.restore.PlanHeader;
+import dev.jangada.kube.cluster.restore.PlanWriter;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.VolumeBackups;
+import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
+import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.cluster.restore.source.SourceObjects;
+import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.storage.ClusterStorage;
+import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.Selection;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans new volumes for PVCs whose storage is lost, or whose cluster is rebuilt by other means. For one plan. */
+public final class ReplacementPlanner {
+
+    private final RestoreTarget target;
+    private final ObjectSource source;
+    private final FingerprintKey key;
+    private final VolumeBackups backups;
+    private final Request request;
+    private final OverwritePlanner overwrites;
+    private final StorageClasses classes;
+    private final VolumeNodes nodes;
+    private final ReservedVolumes reserved;
+    private final Set<Reason> notes = new LinkedHashSet<>();
+
+    /**
+     * What the user asks for.
+     *
+     * @param isNewCluster whether the PVCs are those of the backup, instead of those of the target
+     * @param selection of namespaces and names
+     * @param storageClasses only PVCs of these; empty for all
+     * @param newClass for the new volumes, if it is another one
+     * @param withSecrets whether a new cluster gets the Secrets that Git does not have
+     */
+    public record Request(
+            boolean isNewCluster,
+            Selection selection,
+            List<String> storageClasses,
+            Optional<String> newClass,
+            boolean withSecrets) {}
+
+    /** @param source the backup for a new cluster, and otherwise the target */
+    public ReplacementPlanner(
+            ObjectSource source, ObjectSource target, FingerprintKey key, VolumeBackups backups, Request request) {
+        this.target = new RestoreTarget(target);
+        this.source = source;
+        this.key = key;
+        this.backups = backups;
+        this.request = request;
+        this.overwrites = new OverwritePlanner(target, key);
+        this.classes = new StorageClasses(this.target, new SourceObjects(source, OverwritePlanner.OPTIONS));
+        this.nodes = new VolumeNodes(this.target);
+        this.reserved = new ReservedVolumes(target);
+    }
+
+    /**
+     * Makes the plan.
+     *
+     * @param origin the name of the backup or moment
+     * @throws Problem if no PVC is selected, or the plan cannot be written
+     */
+    public Plan plan(RestoreFolder folder, String origin) {
+        request.newClass.filter(name -> classes.provisioner(name).isEmpty()).ifPresent(name -> {
+            throw new Problem(ExitCode.USAGE, RestoreMessage.NO_SUCH_CLASS, name, classes.dynamic());
+        });
+        notes.add(Reason.of(RestoreMessage.OVERWRITES, origin));
+        List<PlanEntry> entries = selected().stream()
+                .map(request.isNewCluster ? this::ofNewCluster : this::ofLostStorage)
+                .toList();
+        List<PlanEntry> written = entries.stream().filter(PlanEntry::writesData).toList();
+        note(
+                RestoreMessage.DATA_WITHOUT_BACKUP,
+                entries.stream()
+                        .filter(entry ->
+                                entry.action() == Action.SKIP && entry.hasReason(RestoreMessage.DATA_NO_BACKUP)));
+        if (!written.isEmpty()) {
+            notes.add(Reason.of(
+                    request.isNewCluster ? RestoreMessage.DATA_SHOW_CLAIMS : RestoreMessage.DATA_OLD_VOLUMES,
+                    folder.id()));
+            request.newClass.ifPresent(name -> notes.add(Reason.of(RestoreMessage.DATA_OTHER_CLASS, name)));
+        }
+        notes.addAll(backups.notes(entries));
+        try (var writer = new PlanWriter(folder.plan())) {
+            if (request.isNewCluster) {
+                new DataPrerequisites(source, target, key).plan(writer, written, request.withSecrets);
+            }
+            entries.forEach(writer.block()::add);
+            return writer.finish(PlanHeader.builder(source, target.identity(), OverwritePlanner.OPTIONS)
+                    .counts(writer.counts())
+                    .notes(List.copyOf(notes))
+                    .obstacles(
+                            written.isEmpty()
+                                    ? List.of()
+                                    : backups.obstacle().stream().toList())
+                    .build());
+        } catch (IOException | UncheckedIOException e) {
+            throw JournalFolder.cannotWrite(folder.path(), e);
+        }
+    }
+
+    private void note(RestoreMessage message, Stream<PlanEntry> entries) {
+        String names = entries.map(entry -> entry.target().path()).collect(Collectors.joining(", "));
+        if (!names.isEmpty()) {
+            notes.add(Reason.of(message, names));
+        }
+    }
+
+    private List<KubeObject> selected() {
+        var pvcs = new ArrayList<KubeObject>();
+        source.kinds().find(RestoredKinds.PVC).ifPresent(kind -> {
+            var _ = source.read(kind, request.selection, pvcs::add);
+        });
+        pvcs.removeIf(pvc -> DataMarks.isHelper(pvc)
+                || ClusterStorage.isInternal(pvc)
+                || PodTemplates.controller(pvc)
+                        .filter(owner -> owner.groupKind().equals(PodTemplates.POD))
+                        .isPresent());
+        String inUse = pvcs.stream()
+                .map(ReplacementPlanner::classOf)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        pvcs.removeIf(pvc -> !request.storageClasses.isEmpty() && !request.storageClasses.contains(classOf(pvc)));
+        // Without a selection, every application with a volume would be stopped.
+        if (pvcs.isEmpty()
+                || (!request.isNewCluster && request.selection.isAll() && request.storageClasses.isEmpty())) {
+            throw new Problem(ExitCode.USAGE, RestoreMessage.NO_PVC_SELECTED, inUse.isEmpty() ? "-" : inUse);
+        }
+        pvcs.sort(Comparator.comparing(KubeObject::key));
+        return pvcs;
+    }
+
+    private PlanEntry ofLostStorage(KubeObject pvc) {
+        Optional<KubeObject> volume = volumeOf(target.source(), pvc);
+        if (backups.find(pvc.key()).isEmpty()) {
+            boolean isStuck = VolumeUsers.of(target.source(), pvc.key()).pods().stream()
+                    .anyMatch(pod -> pod.tree().at("/status/phase").asText().equals("Pending"));
+            return isStuck
+                    ? unwritten(Action.CANNOT, pvc, RestoreMessage.DATA_LOST_WITHOUT_BACKUP)
+                    : unwritten(Action.SKIP, pvc, RestoreMessage.DATA_NO_BACKUP);
+        }
+        classes.provisioner(classOf(pvc))
+                .flatMap(ClusterStorage::of)
+                .ifPresent(system -> notes.addAll(steps(system, pvc)));
+        boolean isManual = volume.filter(found -> !FormerVolume.isProvisioned(found.tree()))
+                .isPresent();
+        String storageClass = request.newClass.orElse(
+                isManual || classes.provisioner(classOf(pvc)).isEmpty() ? "" : classOf(pvc));
+        // No Pod could even try to mount these.
+        boolean isGone = pvc.tree().at("/status/phase").asText().equals("Lost")
+                || volume.filter(found -> !nodes.hasNode(found.tree())).isPresent();
+        return replacing(isGone ? PlannedData.Use.REPLACE : PlannedData.Use.IF_LOST, pvc, storageClass);
+    }
+
+    private List<Reason> steps(ClusterStorage system, KubeObject pvc) {
+        return switch (system) {
+            case LONGHORN ->
+                List.of(Reason.of(RestoreMessage.STEPS_OF_LONGHORN), Reason.of(RestoreMessage.OLD_VOLUMES_OF_LONGHORN));
+            case ROOK ->
+                List.of(Reason.of(
+                        RestoreMessage.STEPS_OF_ROOK,
+                        Optional.ofNullable(classes.of(pvc.tree()).parameters().get("clusterid"))
+                                .filter(name -> name.matches("[a-z0-9-]+"))
+                                .orElse("rook-ceph")));
+            case OTHER -> List.of();
+        };
+    }
+
+    private PlanEntry ofNewCluster(KubeObject stored) {
+        if (backups.find(stored.key()).isEmpty()) {
+            return unwritten(Action.SKIP, stored, RestoreMessage.DATA_NO_BACKUP);
+        }
+        Optional<KubeObject> live = target.get(kind(), stored.namespace(), stored.name());
+        Optional<KubeObject> former = volumeOf(source, stored);
+        Optional<KubeObject> volume = live.flatMap(pvc -> volumeOf(target.source(), pvc));
+        if (volume.filter(ReservedVolumes::wasFilled).isPresent()) {
+            return unwritten(Action.SKIP, stored, RestoreMessage.DATA_CLAIMED);
+        }
+        if (live.isEmpty() && reserved.waitingFor(stored.key()).isPresent()) {
+            return unwritten(Action.SKIP, stored, RestoreMessage.DATA_NOT_CLAIMED_YET);
+        }
+        // Git has such a PV too, and its storage may have survived.
+        if (volume.or(() -> former.filter(_ -> request.newClass.isEmpty()))
+                .filter(found -> !FormerVolume.isProvisioned(found.tree()))
+                .isPresent()) {
+            return unwritten(Action.CANNOT, stored, RestoreMessage.DATA_MANUAL_VOLUME);
+        }
+        if (volume.map(KubeObject::name)
+                .filter(stored.tree().at("/spec/volumeName").asText()::equals)
+                .isPresent()) {
+            return unwritten(Action.SKIP, stored, RestoreMessage.DATA_SAME_VOLUME);
+        }
+        // A PVC that exists has what Git asks for.
+        String storageClass =
+                live.map(ReplacementPlanner::classOf).or(request::newClass).orElse(classOf(stored));
+        if (classes.provisioner(storageClass).isEmpty()) {
+            return unwritten(Action.CANNOT, stored, RestoreMessage.DATA_CLASS_MISSING, storageClass, classes.dynamic());
+        }
+        if (live.isPresent()) {
+            reserved.whyUnclaimed(live.get()).ifPresent(notes::add);
+            return replacing(PlannedData.Use.REPLACE, live.get(), storageClass);
+        }
+        return PlanEntry.builder(Action.CREATE, kind(), stored.key(), stored.key())
+                .data(Optional.of(data(PlannedData.Use.RESERVE, stored, storageClass)))
+                .consequences(List.of(new Consequence(ConsequenceType.VOLUME_RESERVED, stored.key(), storageClass)))
+                .build();
+    }
+
+    private PlanEntry replacing(PlannedData.Use use, KubeObject pvc, String storageClass) {
+        VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
+        if (users.obstacle().isPresent()) {
+            return overwrites.cannot(pvc.key(), pvc, users.obstacle().get());
+        }
+        var consequences = new ArrayList<>(List.of(new Consequence(
+                use == PlannedData.Use.IF_LOST ? ConsequenceType.LOST_VOLUME_REPLACED : ConsequenceType.VOLUME_REPLACED,
+                pvc.key(),
+                pvc.tree().at("/spec/volumeName").asText(""))));
+        reserved.waitingFor(pvc.key())
+                .ifPresent(other ->
+                        consequences.add(new Consequence(ConsequenceType.RESERVATION_ENDS, pvc.key(), other.name())));
+        users.toStop().forEach(workload -> consequences.addAll(overwrites.ofStopping(users, workload)));
+        return overwrites
+                .builder(Action.CHANGE, pvc.key(), pvc)
+                .data(Optional.of(data(use, pvc, storageClass)))
+                .consequences(consequences)
+                .build();
+    }
+
+    private PlannedData data(PlannedData.Use use, KubeObject pvc, String storageClass) {
+        PlannedData data = PlannedData.of(use, backups.find(pvc.key()))
+                .with(new PlannedData.Replacement(pvc.tree(), storageClass));
+        ObjectNode desired = pvc.tree();
+        desired.withObjectProperty("spec").put("storageClassName", storageClass);
+        return classes.of(desired).refersToPvcName() ? data.forRealPvc() : data;
+    }
+
+    private PlanEntry unwritten(Action action, KubeObject pvc, RestoreMessage why, String... arguments) {
+        return PlanEntry.builder(action, kind(), pvc.key(), pvc.key())
+                .reason(Reason.of(why, arguments))
+                .build();
+    }
+
+    private ResourceKind kind() {
+        return target.kind(RestoredKinds.PVC).orElseThrow();
+    }
+
+    private static Optional<KubeObject> volumeOf(ObjectSource cluster, KubeObject pvc) {
+        String name = pvc.tree().at("/spec/volumeName").asText("");
+        return cluster.kinds()
+                .find(RestoredKinds.PV)
+                .filter(_ -> !name.isEmpty())
+                .flatMap(kind -> cluster.get(kind, "", name));
+    }
+
+    private static String classOf(KubeObject pvc) {
+        return pvc.tree().at("/spec/storageClassName").asText("");
+    }
+}

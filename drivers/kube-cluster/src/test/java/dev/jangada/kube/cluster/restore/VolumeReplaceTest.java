@@ -1,0 +1,267 @@
+package dev.jangada.kube.cluster.restore;
+
+import static dev.jangada.kube.cluster.restore.FakeVolumes.BACKED_UP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
+import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
+import dev.jangada.kube.cluster.restore.readiness.ReadinessCheck;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.lab.Standalone;
+import dev.jangada.lab.source.FakeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** New volumes for lost storage and for rebuilt clusters. A scheduling gate and an Event stand in for a mount that fails. */
+@Standalone
+final class VolumeReplaceTest extends VolumeDataTarget {
+
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(8);
+
+    /** The volumes and classes that cannot be mounted, with the reason of the Event. */
+    private final Map<String, String> unmountable = new ConcurrentHashMap<>();
+
+    @BeforeEach
+    void failMounts() {
+        unmountable.clear();
+        files.beforeHelper = (pod, pvc) -> Stream.of("volumeName", "storageClassName")
+                .map(field ->
+                        unmountable.get(pvc.tree().path("spec").path(field).asText()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .ifPresent(reason -> {
+                    pod.withArray("/spec/schedulingGates").addObject().put("name", "mount");
+                    post(Made.yaml(
+                            "{apiVersion: v1, kind: Event, metadata: {namespace: %s, name: %s}, involvedObject: {kind: Pod, namespace: %1$s, name: %2$s}, reason: %s, message: failed}"
+                                    .formatted(
+                                            pvc.namespace(),
+                                            pod.at("/metadata/name").asText(),
+                                            reason)));
+                });
+    }
+
+    /** Starts a StatefulSet with current data, and returns its volumes. */
+    private List<String> deploy(String namespace, int replicas) {
+        post(Made.namespace(namespace));
+        List<String> volumes = IntStream.range(0, replicas)
+                .mapToObj(i -> bind(namespace, "data-db-" + i))
+                .toList();
+        post(statefulSet(namespace, replicas, "data"));
+        awaitRunning(namespace, replicas);
+        return volumes;
+    }
+
+    private Plan plan(ObjectSource source, Optional<String> newClass, String... namespaces) {
+        Restores restores = restoring.restores();
+        var request = new ReplacementPlanner.Request(
+                source instanceof FakeSource, namespaces(namespaces), List.of(), newClass, true);
+        return new ReplacementPlanner(source, live, restores.key(), files, request)
+                .plan(restores.create(), "backup:test");
+    }
+
+    private RestoreReport replace(Plan plan) {
+        return apply(plan, live, live, MOUNT_TIMEOUT);
+    }
+
+    private List<String> contents(String namespace) {
+        return names(namespace, "persistentvolumeclaims").stream()
+                .map(pvc -> files.contents.getOrDefault(volumeOf(namespace, pvc), ""))
+                .toList();
+    }
+
+    private String policy(String volume) {
+        return api.get("/api/v1/persistentvolumes/" + volume)
+                .at("/spec/persistentVolumeReclaimPolicy")
+                .asText();
+    }
+
+    private static ObjectNode fromGit(String namespace, String name, String size) {
+        return Made.yaml(
+                "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {namespace: %s, name: %s}, spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: %s}}}}",
+                namespace, name, size);
+    }
+
+    private void createBound(ObjectNode pvc) {
+        post(pvc);
+        until(() -> live(pvc).at("/status/phase").asText().equals("Bound"), "the PVC is bound");
+    }
+
+    @Test
+    void onlyLostAndEmptyVolumesGetTheBackupAndAnUndoReturns() {
+        List<String> old = deploy("shop", 3);
+        String other = deploy("blog", 1).getFirst();
+        unmountable.putAll(Map.of(old.get(0), "FailedMount", other, "FailedAttachVolume"));
+        files.contents.remove(old.get(1));
+        files.whileWriting = () -> assertThat(pods("shop")).isEmpty();
+        Plan plan = plan(live, Optional.empty(), "shop", "blog");
+
+        RestoreReport report = replace(plan);
+
+        assertThat(report.failures()).isEmpty();
+        assertThat(DataResult.of(report)).isEqualTo(new DataResult(3, 300, 0, List.of("shop/data-db-2")));
+        assertThat(contents("shop")).containsExactly(BACKED_UP, BACKED_UP, CURRENT);
+        assertThat(contents("blog")).containsExactly(BACKED_UP);
+        String filled = volumeOf("shop", "data-db-0");
+        assertThat(volumeOf("shop", "data-db-1")).isEqualTo(old.get(1));
+        assertThat(Stream.of(old.get(0), filled).map(this::policy)).containsExactly("Retain", "Delete");
+        awaitRunning("shop", 3);
+
+        assertThat(undo(plan).failures()).isEmpty();
+
+        assertThat(contents("shop")).containsExactly(CURRENT, BACKED_UP, CURRENT);
+        assertThat(Stream.of(old.get(0), filled).map(this::policy)).containsExactly("Delete", "Retain");
+        awaitRunning("shop", 3);
+    }
+
+    @Test
+    void nothingIsReplacedWithoutAWorkingClassAndAFailedMount() {
+        String old = deploy("outage", 1).getFirst();
+        unmountable.put("fast", "FailedMount");
+        Plan plan = plan(live, Optional.empty(), "outage");
+
+        assertThat(reasons(apply(plan, live, live, Duration.ofSeconds(1))))
+                .containsExactly(RestoreMessage.DATA_CLASS_BROKEN);
+        assertThat(pods("outage")).isEmpty();
+
+        unmountable.clear();
+        unmountable.put(old, "FailedScheduling");
+        assertThat(reasons(replace(plan))).containsExactly(RestoreMessage.DATA_LOSS_UNKNOWN);
+
+        // The storage returns while a failed fill waits to be resumed.
+        unmountable.put(old, "FailedMount");
+        files.whileWriting = FULL_DISK;
+        assertThat(reasons(replace(plan))).containsExactly(RestoreMessage.DATA_FAILED);
+        unmountable.clear();
+        assertThat(replace(plan).failures()).isEmpty();
+
+        assertThat(contents("outage")).containsExactly(CURRENT);
+        awaitRunning("outage", 1);
+    }
+
+    @Test
+    void anotherClassWorksWhileTheFirstIsDown() {
+        var _ = deploy("moved", 1);
+        unmountable.put("fast", "FailedMount");
+        Plan waiting = plan(live, Optional.empty(), "moved");
+        assertThat(apply(waiting, live, live, Duration.ZERO).failures()).hasSize(1);
+        assertThat(undo(waiting).failures()).isEmpty();
+        awaitRunning("moved", 1);
+
+        assertThat(replace(plan(live, Optional.of("disk"), "moved")).failures()).isEmpty();
+
+        assertThat(contents("moved")).containsExactly(BACKED_UP);
+        assertThat(list("moved", "persistentvolumeclaims")
+                        .getFirst()
+                        .at("/spec/storageClassName")
+                        .asText())
+                .isEqualTo("disk");
+        awaitRunning("moved", 1);
+    }
+
+    @Test
+    void pvcsThatAreCreatedLaterClaimTheirVolumesOrSayWhyNot() {
+        FakeSource source = backup("git", "fast", "files", "grown", "dropped", FakeVolumes.WITHOUT_BACKUP)
+                .add(claim("git", "data-db-0", "disk"))
+                .add(
+                        Made.yaml(
+                                "{apiVersion: v1, kind: Secret, metadata: {namespace: git, name: generated}, data: {password: b2xk}}"))
+                .add(
+                        Made.yaml(
+                                "{apiVersion: v1, kind: Secret, metadata: {namespace: git, name: sops, labels: {kustomize.toolkit.fluxcd.io/name: apps}}}"));
+        Plan plan = plan(source, Optional.empty(), "git");
+
+        assertThat(apply(plan, source).failures()).isEmpty();
+
+        assertThat(names("git", "persistentvolumeclaims")).isEmpty();
+        assertThat(names("git", "secrets")).containsExactly("generated");
+        assertThat(plan(source, Optional.empty(), "git").header().writes()).isZero();
+
+        post(statefulSet("git", 1, "data"));
+        createBound(fromGit("git", "files", "1Gi"));
+        createBound(fromGit("git", "grown", "2Gi"));
+        awaitRunning("git", 1);
+
+        assertThat(contents("git")).containsExactly(BACKED_UP, BACKED_UP, "");
+        assertThat(policy(volumeOf("git", "files"))).isEqualTo("Delete");
+        assertThat(new ReadinessCheck(plan).check(live).notReady())
+                .map(each -> each.reason().orElseThrow().message())
+                .containsExactly(RestoreMessage.DATA_NOT_CLAIMED_YET, RestoreMessage.CLAIM_SIZE);
+
+        Plan again = plan(source, Optional.empty(), "git");
+        assertThat(again.header().writes()).isOne();
+        assertThat(apply(again, source).failures()).isEmpty();
+        assertThat(reasons(undo(plan))).containsOnly(RestoreMessage.DATA_NO_PREVIOUS_VOLUME);
+
+        assertThat(contents("git")).containsExactly(BACKED_UP, BACKED_UP, BACKED_UP);
+        assertThat(names("git", "secrets")).containsExactly("generated");
+        var reserved = new ReservedVolumes(live);
+        assertThat(Stream.of("grown", "dropped"))
+                .allMatch(name -> reserved.waitingFor(new ObjectKey(RestoredKinds.PVC, "git", name))
+                        .isEmpty());
+    }
+
+    @Test
+    void aReleasedVolumeIsMountedBeforeItIsBoundAgain() {
+        post(Made.namespace("released"));
+        String old = bind("released", "data");
+        String path = "/api/v1/namespaces/released/persistentvolumeclaims/data";
+        api.patch("/api/v1/persistentvolumes/" + old, Made.yaml("{spec: {persistentVolumeReclaimPolicy: Retain}}"));
+        FakeSource source = backup("released", "fast")
+                .add((ObjectNode) api.get(path))
+                .add((ObjectNode) api.get("/api/v1/persistentvolumes/" + old));
+        api.delete(path);
+        until(() -> !api.answers(path), "the PVC is gone");
+        unmountable.put(old, "FailedMount");
+        Plan plan = plan(source, "released");
+
+        assertThat(reasons(apply(plan, source, live, Duration.ofSeconds(1))))
+                .containsExactly(RestoreMessage.DATA_VOLUME_UNMOUNTABLE);
+
+        unmountable.clear();
+        assertThat(apply(plan, source).failures()).isEmpty();
+        assertThat(contents("released")).containsExactly(CURRENT);
+    }
+
+    /** Between the kill and the resume, a controller creates the PVC again if it is missing. */
+    @Test
+    @Tag("full")
+    @Timeout(1800)
+    void aReplacementSurvivesAKillAfterEachWrite() {
+        assertThat(steps(step -> {
+                    String namespace = "killed-" + step;
+                    String old = deploy(namespace, 1).getFirst();
+                    unmountable.put(old, "FailedMount");
+                    Plan plan = plan(live, Optional.empty(), namespace);
+                    boolean isKilled = applyUntil(plan, live, step, MOUNT_TIMEOUT);
+                    until(
+                            () -> list(namespace, "persistentvolumeclaims").stream()
+                                    .noneMatch(pvc -> pvc.path("metadata").has("deletionTimestamp")),
+                            "deletions end");
+                    if (!names(namespace, "persistentvolumeclaims").contains("data-db-0")) {
+                        createBound(fromGit(namespace, "data-db-0", "1Gi"));
+                    }
+                    assertNoPodOnIncompleteData(namespace);
+
+                    assertThat(replace(plan).failures()).as(namespace).isEmpty();
+
+                    assertThat(contents(namespace)).as(namespace).containsExactly(BACKED_UP);
+                    assertThat(Stream.of(old, volumeOf(namespace, "data-db-0")).map(this::policy))
+                            .containsExactly("Retain", "Delete");
+                    awaitRunning(namespace, 1);
+                    return isKilled;
+                }))
+                .isGreaterThan(15);
+    }
+}
