@@ -71,10 +71,7 @@ record RecoveredDataText(Terminal terminal, RecoveredData data) {
                         .flatMap(action -> data.volumes(action).stream())
                         .flatMap(volume -> volume.files().stream())
                         .map(RecoveredData.StoredFiles::command));
-        if (data.volumes(VolumeAction.OTHER_STORAGE).stream()
-                .anyMatch(volume -> volume.files().isPresent())) {
-            lines.addAll(List.of("", terminal.text(RecoverMessage.DATA_IF_STORAGE_LOST)));
-        }
+        commands(lines, RecoverMessage.DATA_IF_STORAGE_LOST, data.replaceCommands().stream());
         return lines;
     }
 

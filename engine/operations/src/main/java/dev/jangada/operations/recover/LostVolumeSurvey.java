@@ -3,6 +3,7 @@ package dev.jangada.operations.recover;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
@@ -11,6 +12,7 @@ import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeFindings;
 import dev.jangada.volumes.exec.RestoreHooks;
+import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.restore.BoundVolume;
@@ -23,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the volume directories of a backup that the nodes have lost. It changes nothing. */
@@ -69,7 +72,21 @@ final class LostVolumeSurvey {
         }
         Workers.forEach(
                 List.copyOf(byNode.entrySet()), MAX_PARALLEL_NODES, node -> add(node.getKey(), node.getValue()));
+        if (!reinstalled.isEmpty()) {
+            warnOfStorageOnHosts();
+        }
         return findings();
+    }
+
+    private void warnOfStorageOnHosts() {
+        pvcs.all().stream()
+                .filter(volume -> ClusterStorage.hasVolume(volume.volume().tree()))
+                .collect(Collectors.groupingBy(
+                        lost::replaceCommand,
+                        TreeMap::new,
+                        Collectors.mapping(volume -> volume.name().toString(), Collectors.toList())))
+                .forEach((command, names) -> warnings.add(
+                        LocalizedMessage.of(RecoveryMessage.STORAGE_ON_HOSTS, MissingVolumes.some(names), command)));
     }
 
     private void add(String node, List<BoundVolume> onNode) {

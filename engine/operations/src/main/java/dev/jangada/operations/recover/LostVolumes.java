@@ -162,7 +162,31 @@ final class LostVolumes implements VolumeData {
                         .map(command -> new RecoveredData.Dump(
                                 dump.name().toString(), dump.time(), command.text(), command.loads())))
                 .toList();
-        return new RecoveredData(pvcs.time(), volumes, dumps);
+        return new RecoveredData(
+                pvcs.time(),
+                volumes,
+                dumps,
+                pvcs.all().stream()
+                        .filter(volume -> volume.directory().isEmpty()
+                                && pvcs.files(volume).isPresent())
+                        .map(this::replaceCommand)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /** The command that replaces a volume if it is lost, with the others of its class. */
+    String replaceCommand(BoundVolume volume) {
+        String storageClass = volume.pvc().tree().at("/spec/storageClassName").asText("");
+        return cluster.hints()
+                .command(
+                        "jangada",
+                        "volumes",
+                        "restore",
+                        "--lost",
+                        storageClass.isEmpty() ? volume.name().toString() : "--storage-class=" + storageClass,
+                        "--from",
+                        sourceName);
     }
 
     private RecoveredData.StoredFiles describe(VolumeBackup backup, String source) {

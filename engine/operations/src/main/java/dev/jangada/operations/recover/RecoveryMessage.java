@@ -54,5 +54,6 @@ public enum RecoveryMessage implements Message {
     REINSTALL,
     REINSTALL_WITH_KUBESPRAY,
     VOLUME_NEEDS_DIRECTORY,
-    INSTALL_FIRST
+    INSTALL_FIRST,
+    STORAGE_ON_HOSTS
 }

@@ -5,6 +5,7 @@ import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
+import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.Selection;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param server what the API server says about itself
  * @param installer kubeadm or Kubespray, if one of them is recognized
  * @param registries the workloads that are container registries
+ * @param classesOnHosts the StorageClasses whose volumes are lost with the hosts, and that a recovery does not fill
  */
 record RecoverySheet(
         Cluster cluster,
@@ -44,6 +46,7 @@ record RecoverySheet(
         Provenance server,
         Optional<String> installer,
         List<String> registries,
+        List<String> classesOnHosts,
         Locale locale) {
 
     /** The width of a printed line. A command is never broken, because a path may follow the break. */
@@ -86,6 +89,17 @@ record RecoverySheet(
                 found.add(object.namespace() + "/" + WorkloadName.ofController(pod));
             }
         });
+        return List.copyOf(found);
+    }
+
+    static List<String> classesOnHostsIn(VolumeApi api) {
+        var found = new ConcurrentSkipListSet<String>();
+        var _ = api.listIfAllowed(VolumeApi.PV.groupKind(), Selection.ALL, volume -> {
+            if (ClusterStorage.hasVolume(volume.tree())) {
+                found.add(volume.tree().at("/spec/storageClassName").asText(""));
+            }
+        });
+        found.remove("");
         return List.copyOf(found);
     }
 
@@ -217,6 +231,13 @@ record RecoverySheet(
         }
         prose(page, step++ + ". ", SetupMessage.SHEET_STEP_RECOVER);
         command(page, "jangada recover run --from backup:latest");
+        if (!classesOnHosts.isEmpty()) {
+            prose(page, "   ", SetupMessage.SHEET_STEP_STORAGE);
+            command(
+                    page,
+                    "jangada volumes restore --lost --from backup:latest --storage-class "
+                            + word(String.join(",", classesOnHosts)));
+        }
         prose(page, step + ". ", SetupMessage.SHEET_STEP_PROTECT);
         command(page, "jangada setup");
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param plannerNotes what the user should know about object locks, and about declined drills of workloads
  * @param typedUrl the URL for notifications, if it has no file yet
  * @param registries the workloads that are container registries
+ * @param classesOnHosts the StorageClasses whose CSI volumes are on the hosts
  */
 record SetupFindings(
         Provenance server,
@@ -22,4 +23,5 @@ record SetupFindings(
         List<LocalizedMessage> plannerNotes,
         SetupHosts hosts,
         Optional<NotifyUrl> typedUrl,
-        List<String> registries) {}
+        List<String> registries,
+        List<String> classesOnHosts) {}

@@ -127,5 +127,6 @@ enum SetupMessage implements Message {
     NAME_TAKEN,
     SHEET_ON_MACHINE,
     SAME_ADDRESS,
-    ADD_COPY
+    ADD_COPY,
+    SHEET_STEP_STORAGE
 }

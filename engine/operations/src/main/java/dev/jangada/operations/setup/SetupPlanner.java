@@ -170,7 +170,8 @@ public final class SetupPlanner {
                     List.copyOf(notes),
                     hosts,
                     planNotifications(),
-                    RecoverySheet.registriesIn(api));
+                    RecoverySheet.registriesIn(api),
+                    RecoverySheet.classesOnHostsIn(api));
             return assemble(findings, volumes, Optional.empty());
         }
     }
@@ -186,7 +187,13 @@ public final class SetupPlanner {
                 found,
                 new SetupSummary(target, cluster, request.timer(), found, volumes),
                 new RecoverySheet(
-                        cluster, target, found.server(), found.nodes().installer(), found.registries(), locale),
+                        cluster,
+                        target,
+                        found.server(),
+                        found.nodes().installer(),
+                        found.registries(),
+                        found.classesOnHosts(),
+                        locale),
                 failedTest,
                 () -> volumes.needsTest() ? test(found, volumes, cluster) : assemble(found, volumes, failedTest));
     }

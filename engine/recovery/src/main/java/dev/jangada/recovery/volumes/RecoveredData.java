@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param objects the time of the etcd data
  * @param volumes all bound PVCs
  * @param dumps the database dumps, which a recovery does not load
+ * @param replaceCommands for each StorageClass whose volumes were not looked at, the command that replaces those that are lost
  */
-public record RecoveredData(Instant objects, List<Volume> volumes, List<Dump> dumps) {
+public record RecoveredData(Instant objects, List<Volume> volumes, List<Dump> dumps, List<String> replaceCommands) {
 
     /**
      * One PVC.
@@ -43,6 +44,7 @@ public record RecoveredData(Instant objects, List<Volume> volumes, List<Dump> du
     public RecoveredData {
         volumes = List.copyOf(volumes);
         dumps = List.copyOf(dumps);
+        replaceCommands = List.copyOf(replaceCommands);
     }
 
     /** The volumes with one action. */
@@ -74,6 +76,7 @@ public record RecoveredData(Instant objects, List<Volume> volumes, List<Dump> du
                 .put("time", dump.time().toString())
                 .put("command", dump.command())
                 .put("loads", dump.loads()));
+        replaceCommands.forEach(root.putArray("replaceCommands")::add);
         return root;
     }
 }
