@@ -68,6 +68,12 @@ public final class AttachedDisks {
         var _ = server.shell("ceph osd pool rm rbd rbd --yes-i-really-really-mean-it; " + CREATE_POOL);
     }
 
+    /** Destroys one volume. If its node has lost its power, Ceph needs half a minute to notice that. */
+    public void lose(String volume) {
+        var _ = server.run("timeout", "120", "sh", "-c", "until rbd rm --no-progress \"$0\"; do sleep 3; done", volume)
+                .orFail();
+    }
+
     /** Waits until a PV is attached to no node. */
     public void awaitDetached(String volume) {
         Wait.until(
