@@ -209,8 +209,9 @@ record UsualWorkloads(VolumeLab lab) {
         overwrite("data-home-assistant-0", "home-assistant_v2.db", 16);
     }
 
-    private static String directory(String claim) {
-        return VolumeLab.LOCAL_PATH + "/*_" + NAMESPACE + "_" + claim;
+    private String directory(String claim) {
+        return VolumeLab.LOCAL_PATH + "/"
+                + lab.kubectl("get", "pvc", claim, "-n", NAMESPACE, "--output=jsonpath={.spec.volumeName}") + "_*";
     }
 
     private void overwrite(String claim, String file, int sector) {
