@@ -104,6 +104,15 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         String other = deploy("blog", 1).getFirst();
         unmountable.putAll(Map.of(old.get(0), "FailedMount", other, "FailedAttachVolume"));
         files.contents.remove(old.get(1));
+        ObjectNode finished = Made.yaml("""
+                {apiVersion: v1, kind: Pod, metadata: {namespace: blog, name: migration},
+                 spec: {nodeName: other, containers: [{name: c, image: c}], volumes: [{name: v, persistentVolumeClaim: {claimName: data-db-0}}]}}
+                """);
+        post(finished);
+        api.patch(api.resources().path(finished) + "/status", Made.yaml("{status: {phase: Succeeded}}"));
+        FakeSource earlier = backup("blog", "fast")
+                .add((ObjectNode) api.get("/api/v1/namespaces/blog/persistentvolumeclaims/data-db-0"))
+                .add((ObjectNode) api.get("/api/v1/persistentvolumes/" + other));
         files.whileWriting = () -> assertThat(pods("shop")).isEmpty();
         Plan plan = plan(live, Optional.empty(), "shop", "blog");
 
@@ -113,6 +122,7 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         assertThat(DataResult.of(report)).isEqualTo(new DataResult(3, 300, 0, List.of("shop/data-db-2")));
         assertThat(contents("shop")).containsExactly(BACKED_UP, BACKED_UP, CURRENT);
         assertThat(contents("blog")).containsExactly(BACKED_UP);
+        assertThat(plan(earlier, "blog").header().count(Action.CANNOT)).isZero();
         String filled = volumeOf("shop", "data-db-0");
         assertThat(volumeOf("shop", "data-db-1")).isEqualTo(old.get(1));
         assertThat(Stream.of(old.get(0), filled).map(this::policy)).containsExactly("Retain", "Delete");
@@ -148,6 +158,50 @@ final class VolumeReplaceTest extends VolumeDataTarget {
 
         assertThat(contents("outage")).containsExactly(CURRENT);
         awaitRunning("outage", 1);
+    }
+
+    @Test
+    void aPartlyFilledVolumeKeepsItsWorkloadStoppedUntilItIsFilledAgain() {
+        files.contents.remove(deploy("partial", 1).getFirst());
+        files.whileWriting = () -> {
+            api.patch(setPath("partial"), Made.yaml("{spec: {replicas: 1}}"));
+            FULL_DISK.run();
+        };
+        Plan plan = plan(live, Optional.empty(), "partial");
+
+        assertThat(replace(plan).failures()).hasSize(1);
+        assertThat(reasons(undo(plan))).containsExactly(RestoreMessage.DATA_NOT_SAVED);
+        assertThat(api.get(setPath("partial")).at("/spec/replicas").asInt()).isZero();
+
+        files.whileWriting = () -> {};
+        assertThat(replace(plan(live, Optional.empty(), "partial")).failures()).isEmpty();
+        assertThat(contents("partial")).containsExactly(BACKED_UP);
+        awaitRunning("partial", 1);
+    }
+
+    @Test
+    void aDirectoryThatAnotherVolumeCanHaveIsNeverDeleted() {
+        post(Made.yaml("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: by-name}, provisioner: "
+                + DRIVER + ", parameters: {subDir: '${pvc.metadata.name}'}}"));
+        FakeSource source = backup("named", "by-name", "data");
+        Plan plan = plan(source, Optional.empty(), "named");
+        assertThat(apply(plan, source).failures()).isEmpty();
+        String reserved = new ReservedVolumes(live)
+                .waitingFor(entry(plan, "data").target())
+                .orElseThrow()
+                .name();
+        ObjectNode larger = fromGit("named", "data", "2Gi");
+        larger.withObjectProperty("spec").put("storageClassName", "by-name");
+        createBound(larger);
+
+        assertThat(entry(plan(source, Optional.empty(), "named"), "data").hasReason(RestoreMessage.DATA_SAME_DIRECTORY))
+                .isTrue();
+        assertThat(undo(plan).failures()).isEmpty();
+        assertThat(policy(reserved)).isEqualTo("Retain");
+
+        unmountable.put(volumeOf("named", "data"), "FailedMount");
+        assertThat(replace(plan(live, Optional.empty(), "named")).failures()).isEmpty();
+        assertThat(contents("named")).containsExactly(BACKED_UP);
     }
 
     @Test
@@ -229,8 +283,15 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         assertThat(reasons(apply(plan, source, live, Duration.ofSeconds(1))))
                 .containsExactly(RestoreMessage.DATA_VOLUME_UNMOUNTABLE);
 
+        assertThat(apply(restoring.planUndo(plan, source, cluster.kubeconfig()), source)
+                        .failures())
+                .isEmpty();
+        until(() -> names("released", "persistentvolumeclaims").isEmpty(), "the PVCs are gone");
+        Plan again = plan(source, "released");
+        assertThat(entry(again, "data").has(PlannedData.Use.IF_EMPTY)).isTrue();
+
         unmountable.clear();
-        assertThat(apply(plan, source).failures()).isEmpty();
+        assertThat(apply(again, source).failures()).isEmpty();
         assertThat(contents("released")).containsExactly(CURRENT);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.apply.OwnerUids.Owners;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.Json;
@@ -88,6 +89,7 @@ public final class RequestBodies {
         }
         if (desired.groupKind().equals(RestoredKinds.PV)) {
             VolumeBodies.prepareReplace(tree, current, bound);
+            DataMarks.keepUnchecked(tree, current);
         }
         keepSnapshot(tree, current, desired.groupKind(), bound);
         return tree;

@@ -51,6 +51,7 @@ public enum ConsequenceType implements Message {
     NODE_LABELS_CHANGE("node-labels-change", Category.DISRUPTION),
     RECREATED("recreated", Category.DISRUPTION),
     FINISHED_JOB_DELETED("finished-job-deleted", Category.DISRUPTION),
+    ENDED_POD_DELETED("ended-pod-deleted", Category.DISRUPTION),
     TRAFFIC_CHANGES("traffic-changes", Category.DISRUPTION),
     NEW_ADDRESS("new-address", Category.DISRUPTION),
     NEW_EXTERNAL_ADDRESS("new-external-address", Category.DISRUPTION),

@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -102,6 +103,20 @@ public final class DataMarks {
                 claimRef.path("name").asText());
         claimRef.put("name", temporaryPvc(pvc, restore).name());
         return KubeObject.of(tree);
+    }
+
+    /** A volume that an undo takes from a temporary PVC is released again, and stays incomplete, so that no restore binds it unchecked. */
+    public static void keepUnchecked(ObjectNode volume, JsonNode live) {
+        ObjectKey held = ReservedVolumes.claim(live);
+        if (held.name().matches(".*-jangada-[0-9a-f]{8}")
+                && volume.path("spec").has("claimRef")
+                && !ReservedVolumes.claim(volume).equals(held)) {
+            volume.withObject("/spec/claimRef").put("uid", UUID.randomUUID().toString());
+            VolumeBodies.retain(volume);
+            if (!incompleteSince(live).isEmpty()) {
+                annotations(volume).put(INCOMPLETE_ANNOTATION, incompleteSince(live));
+            }
+        }
     }
 
     static String shortHash(String text) {

@@ -5,14 +5,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
-import dev.jangada.kube.cluster.storage.StorageClassFacts;
+import dev.jangada.kube.cluster.storage.NodeAffinity;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.Selection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /** Finds out with helper Pods whether a StorageClass works, and what has become of volumes that may be lost. */
@@ -69,16 +74,49 @@ final class MountProbes {
     /** A pattern may have led to a directory that has files, and an available volume may have been bound. Those are retained. */
     private void discard(KubeObject test, String storageClass) {
         String volume = DataMarks.volumeName(test);
-        boolean isNew = volume.contains(test.uid())
-                && objects.find(new ObjectKey(StorageClassFacts.KIND, "", storageClass))
-                        .filter(found -> !StorageClassFacts.of(found.tree()).choosesDirectory())
-                        .isPresent();
+        boolean isNew = volume.contains(test.uid()) && !objects.mayShareDirectories(storageClass);
         objects.updateVolume(
                 volume,
                 isNew
                         ? tree -> tree.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Delete")
                         : VolumeBodies::retain);
         objects.delete(test, DataRun.DELETION_TIMEOUT);
+    }
+
+    /** Whether a mounted volume has no files, or only those of a fill that found it empty. */
+    boolean isEmpty(KubeObject helper, KubeObject pvc, StoredData backup) {
+        KubeObject volume =
+                objects.volume(DataMarks.volumeName(pvc)).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
+        String incomplete = DataMarks.incompleteSince(pvc);
+        if (incomplete.equals(run.id)
+                || (!incomplete.isEmpty() && !DataMarks.incompleteSince(volume).isEmpty())) {
+            return true;
+        }
+        new SharedStorage(objects.target().source())
+                .of(volume, List.of(), helper.tree().at("/spec/nodeName").asText())
+                .incomplete()
+                .ifPresent(other -> {
+                    throw new DataFailure(RestoreMessage.DATA_SHARED_WITH_INCOMPLETE, other.toString());
+                });
+        var isEmpty = new AtomicBoolean();
+        run.withFiles(helper, pvc, files -> isEmpty.set(files.isEmpty(backup)));
+        return isEmpty.get();
+    }
+
+    /** Whether no Pod can even try to mount the volume of a PVC, because the cluster lacks its object or its node. */
+    boolean isGone(KubeObject pvc) {
+        Optional<ObjectNode> volume = objects.volume(DataMarks.volumeName(pvc)).map(KubeObject::tree);
+        if (volume.isEmpty() || !NodeAffinity.isRequired(volume.get())) {
+            return volume.isEmpty();
+        }
+        var nodes = new ArrayList<KubeObject>();
+        var _ = objects.target()
+                .source()
+                .read(objects.target().kind(RestoredKinds.NODE).orElseThrow(), Selection.ALL, nodes::add);
+        return !nodes.isEmpty()
+                && nodes.stream()
+                        .noneMatch(node -> NodeAffinity.allows(
+                                volume.get(), node.name(), node.tree().at("/metadata/labels")));
     }
 
     /**

@@ -63,6 +63,9 @@ final class PvcSwap {
     /** Deletes the planned PVC, and keeps its volume. */
     void delete(KubeObject pvc) {
         objects.updateVolume(DataMarks.volumeName(pvc), VolumeBodies::retain);
+        // Kubernetes keeps a PVC for any Pod that names it, even for that of a finished Job.
+        VolumeUsers.endedPods(objects.target().source(), key)
+                .forEach(pod -> objects.delete(pod, DataRun.DELETION_TIMEOUT));
         objects.delete(pvc, DataRun.DELETION_TIMEOUT);
     }
 

@@ -65,10 +65,17 @@ public final class ReservedVolumes {
     }
 
     /** Makes a volume that no PVC has claimed look as if its PVC had been deleted, so that its reclaim policy applies. */
-    static void release(ObjectNode volume) {
-        if (claimUid(volume).isEmpty()) {
-            volume.withObject("/spec/claimRef").put("uid", UUID.randomUUID().toString());
-        }
+    static void release(TargetObjects objects, String name) {
+        objects.updateVolume(name, volume -> {
+            if (claimUid(volume).isEmpty()) {
+                volume.withObject("/spec/claimRef").put("uid", UUID.randomUUID().toString());
+                // The PVC may have got the same directory with another volume.
+                if (objects.mayShareDirectories(
+                        volume.at("/spec/storageClassName").asText(""))) {
+                    VolumeBodies.retain(volume);
+                }
+            }
+        });
     }
 
     static ObjectKey claim(JsonNode volume) {

@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.target.Refusal;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.storage.StorageClassFacts;
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
@@ -68,6 +69,14 @@ final class TargetObjects {
         return volume(volume)
                 .filter(found -> DataMarks.isOnEveryNode(found.tree()))
                 .isPresent();
+    }
+
+    /** Whether two volumes of a class can be one directory. For a class that is gone, that is assumed. */
+    boolean mayShareDirectories(String storageClass) {
+        return storageClass.isEmpty()
+                || find(new ObjectKey(StorageClassFacts.KIND, "", storageClass))
+                        .map(found -> StorageClassFacts.of(found.tree()).choosesDirectory())
+                        .orElse(true);
     }
 
     /** Changes a PersistentVolume, as {@link #update}. */

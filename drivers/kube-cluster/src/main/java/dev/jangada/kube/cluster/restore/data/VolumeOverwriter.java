@@ -146,6 +146,12 @@ final class VolumeOverwriter {
                             DataMarks.annotations(tree).put(DataMarks.NODE_ANNOTATION, node);
                         }
                     });
+                    if (data.use() == PlannedData.Use.IF_LOST) {
+                        // As for any volume that was found empty.
+                        objects.updateVolume(
+                                volume.asText(),
+                                tree -> DataMarks.annotations(tree).put(DataMarks.INCOMPLETE_ANNOTATION, run.id));
+                    }
                     run.expect(data);
                     try {
                         run.write(files, data);
@@ -181,6 +187,7 @@ final class VolumeOverwriter {
 
     void markComplete() {
         if (data.files().isPresent() && DataMarks.incompleteSince(pvc()).equals(run.id)) {
+            objects.updateVolume(DataMarks.volumeName(pvc()), DataMarks::remove);
             objects.update(key, DataMarks::remove);
         }
     }

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -126,7 +125,7 @@ public final class VolumeReplacer {
             waiting.waitingFor(part.entry.target())
                     .filter(other -> !ReservedVolumes.filledBy(other).equals(run.id)
                             && !other.name().equals(part.replacement.volumeName()))
-                    .ifPresent(other -> objects.update(other.key(), ReservedVolumes::release));
+                    .ifPresent(other -> ReservedVolumes.release(objects, other.name()));
             if (part.entry.has(PlannedData.Use.PREVIOUS_VOLUME)) {
                 swapBack(part);
             } else {
@@ -189,9 +188,12 @@ public final class VolumeReplacer {
     /** Finishes the parts whose volumes can be mounted. Those that stay open are lost. */
     private void probe(List<Part> parts) {
         var helpers = new LinkedHashMap<Part, ObjectKey>();
-        forEach(
-                parts,
-                part -> helpers.put(part, run.startHelper(List.of(part.inPlace.pvc()), part.inPlace.placement(), "")));
+        forEach(parts, part -> {
+            KubeObject pvc = part.inPlace.pvc();
+            if (!probes.isGone(pvc)) {
+                helpers.put(part, run.startHelper(List.of(pvc), part.inPlace.placement(), ""));
+            }
+        });
         if (!helpers.isEmpty()) {
             run.listener.onWait(Reason.of(
                     RestoreMessage.AWAITING_OLD_VOLUMES,
@@ -226,16 +228,16 @@ public final class VolumeReplacer {
     private void useOldVolume(Part part, KubeObject helper) {
         KubeObject pvc = part.inPlace.pvc();
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
-        var isEmpty = new AtomicBoolean(DataMarks.incompleteSince(pvc).equals(run.id));
-        if (!isEmpty.get()) {
-            run.withFiles(
-                    helper,
-                    pvc,
-                    files -> isEmpty.set(files.isEmpty(part.claim.data().files().orElseThrow())));
-        }
+        boolean isEmpty = probes.isEmpty(helper, pvc, part.claim.data().files().orElseThrow());
         filler.held().discardTemporary(part.claim);
-        if (isEmpty.get()) {
-            part.inPlace.write();
+        if (isEmpty) {
+            try {
+                part.inPlace.write();
+            } catch (DataFailure failure) {
+                // A workload that was started meanwhile must not run on a part of its data.
+                part.inPlace.stop();
+                throw failure;
+            }
             part.inPlace.recordWritten();
             part.inPlace.markComplete();
         } else if (!run.journal
@@ -278,7 +280,7 @@ public final class VolumeReplacer {
         for (KubeObject pod : VolumeUsers.pods(objects.target().source(), part.entry.target())) {
             if (part.entry.has(PlannedData.Use.IF_LOST)
                     && pod.tree().at("/status/phase").asText().equals("Running")) {
-                objects.updateVolume(volume, ReservedVolumes::release);
+                ReservedVolumes.release(objects, volume);
                 run.journal.writeDataStep(part.number, DataStep.WRITTEN, NullNode.getInstance());
                 throw VolumeOverwriter.cameBack(pod);
             }

@@ -68,6 +68,20 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
         return pods(cluster, List.of(pvc));
     }
 
+    /** The Pods that have ended, and still name a PVC. */
+    public static List<KubeObject> endedPods(ObjectSource cluster, ObjectKey pvc) {
+        return TargetObjects.list(
+                cluster,
+                PodTemplates.POD,
+                pvc.namespace(),
+                pod -> PodTemplates.mounts(pod.tree(), pvc.name()) && PodTemplates.hasEnded(pod.tree()));
+    }
+
+    /** The names of all PVCs for which its workloads are stopped. */
+    public Stream<String> awaitedPvcs() {
+        return workloads.stream().flatMap(workload -> stoppedFor(workload.tree()).stream());
+    }
+
     /** The Pods that mount any of some PVCs of one namespace. */
     static List<KubeObject> pods(ObjectSource cluster, List<ObjectKey> pvcs) {
         return TargetObjects.list(

@@ -16,6 +16,7 @@ import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
@@ -300,7 +301,7 @@ final class DataRules {
     private Verdict withFiles(Claim claim) {
         FormerVolume former = claim.former();
         String bound = claim.bound();
-        boolean isGone = options.volumes() == VolumePolicy.PROVISION || !isWorthBinding(former);
+        boolean isGone = options.volumes() == VolumePolicy.PROVISION || !isWorthBinding(former) || wasReplaced(claim);
         if (!bound.isEmpty()) {
             if (isGone && !inventory.hasVolume(bound)) {
                 return Verdict.cannot(true, Reason.of(RestoreMessage.DATA_PVC_WITHOUT_VOLUME, bound));
@@ -326,6 +327,14 @@ final class DataRules {
         return mayMount && isMountedFirst(former)
                 ? planned(false, PlannedData.Use.IF_EMPTY, claim, Optional.empty())
                 : planned(false, PlannedData.Use.KEPT, claim, rebinding(claim));
+    }
+
+    /** The former volume of such a PVC is retained only for an undo. */
+    private boolean wasReplaced(Claim claim) {
+        return !List.of("", claim.former().name()).contains(claim.bound())
+                && find(new ObjectKey(RestoredKinds.PV, "", claim.bound()))
+                        .filter(ReservedVolumes::wasFilled)
+                        .isPresent();
     }
 
     /** Whether a volume is better than a new one with backed-up files. Nothing can replace one that was set up by hand. */

@@ -216,7 +216,16 @@ public final class OverwritePlanner {
         return data.savesCurrent() ? ConsequenceType.PATHS_OVERWRITTEN : ConsequenceType.PATHS_OVERWRITTEN_UNSAVED;
     }
 
-    List<Consequence> ofStopping(VolumeUsers users, KubeObject workload) {
+    /** What happens to the users of a PVC that is created again. */
+    List<Consequence> ofSwapping(VolumeUsers users) {
+        return Stream.concat(
+                        users.toStop().stream().flatMap(workload -> ofStopping(users, workload).stream()),
+                        VolumeUsers.endedPods(target.source(), users.pvc()).stream()
+                                .map(pod -> new Consequence(ConsequenceType.ENDED_POD_DELETED, pod.key(), "")))
+                .toList();
+    }
+
+    private List<Consequence> ofStopping(VolumeUsers users, KubeObject workload) {
         ObjectNode stopped = workload.tree();
         users.stop(stopped);
         PlanEntry write = builder(Action.CHANGE, workload.key(), workload)

@@ -50,7 +50,7 @@ public final class ReplacementPlanner {
     private final Request request;
     private final OverwritePlanner overwrites;
     private final StorageClasses classes;
-    private final VolumeNodes nodes;
+
     private final ReservedVolumes reserved;
     private final Set<Reason> notes = new LinkedHashSet<>();
 
@@ -80,7 +80,7 @@ public final class ReplacementPlanner {
         this.request = request;
         this.overwrites = new OverwritePlanner(target, key);
         this.classes = new StorageClasses(this.target, new SourceObjects(source, OverwritePlanner.OPTIONS));
-        this.nodes = new VolumeNodes(this.target);
+
         this.reserved = new ReservedVolumes(target);
     }
 
@@ -113,7 +113,14 @@ public final class ReplacementPlanner {
         notes.addAll(backups.notes(entries));
         try (var writer = new PlanWriter(folder.plan())) {
             if (request.isNewCluster) {
-                new DataPrerequisites(source, target, key).plan(writer, written, request.withSecrets);
+                new DataPrerequisites(source, target, key)
+                        .plan(
+                                writer,
+                                entries.stream()
+                                        .filter(entry -> entry.writesData()
+                                                || entry.hasReason(RestoreMessage.DATA_RESERVED_ALREADY))
+                                        .toList(),
+                                request.withSecrets);
             }
             entries.forEach(writer.block()::add);
             return writer.finish(PlanHeader.builder(source, target.identity(), OverwritePlanner.OPTIONS)
@@ -165,9 +172,8 @@ public final class ReplacementPlanner {
     private PlanEntry ofLostStorage(KubeObject pvc) {
         Optional<KubeObject> volume = volumeOf(target.source(), pvc);
         if (backups.find(pvc.key()).isEmpty()) {
-            boolean isStuck = VolumeUsers.of(target.source(), pvc.key()).pods().stream()
-                    .anyMatch(pod -> pod.tree().at("/status/phase").asText().equals("Pending"));
-            return isStuck
+            VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
+            return !users.running().isEmpty() || !users.toStop().isEmpty()
                     ? unwritten(Action.CANNOT, pvc, RestoreMessage.DATA_LOST_WITHOUT_BACKUP)
                     : unwritten(Action.SKIP, pvc, RestoreMessage.DATA_NO_BACKUP);
         }
@@ -178,10 +184,7 @@ public final class ReplacementPlanner {
                 .isPresent();
         String storageClass = request.newClass.orElse(
                 isManual || classes.provisioner(classOf(pvc)).isEmpty() ? "" : classOf(pvc));
-        // No Pod could even try to mount these.
-        boolean isGone = pvc.tree().at("/status/phase").asText().equals("Lost")
-                || volume.filter(found -> !nodes.hasNode(found.tree())).isPresent();
-        return replacing(isGone ? PlannedData.Use.REPLACE : PlannedData.Use.IF_LOST, pvc, storageClass);
+        return replacing(PlannedData.Use.IF_LOST, pvc, storageClass);
     }
 
     private List<Reason> steps(ClusterStorage system, KubeObject pvc) {
@@ -209,7 +212,11 @@ public final class ReplacementPlanner {
             return unwritten(Action.SKIP, stored, RestoreMessage.DATA_CLAIMED);
         }
         if (live.isEmpty() && reserved.waitingFor(stored.key()).isPresent()) {
-            return unwritten(Action.SKIP, stored, RestoreMessage.DATA_NOT_CLAIMED_YET);
+            return unwritten(
+                    Action.SKIP,
+                    stored,
+                    RestoreMessage.DATA_RESERVED_ALREADY,
+                    ReservedVolumes.filledBy(reserved.waitingFor(stored.key()).orElseThrow()));
         }
         // Git has such a PV too, and its storage may have survived.
         if (volume.or(() -> former.filter(_ -> request.newClass.isEmpty()))
@@ -223,10 +230,15 @@ public final class ReplacementPlanner {
             return unwritten(Action.SKIP, stored, RestoreMessage.DATA_SAME_VOLUME);
         }
         // A PVC that exists has what Git asks for.
-        String storageClass =
-                live.map(ReplacementPlanner::classOf).or(request::newClass).orElse(classOf(stored));
+        String storageClass = live.map(ReplacementPlanner::classOf)
+                .filter(name -> classes.provisioner(name).isPresent())
+                .or(request::newClass)
+                .orElse(classOf(live.orElse(stored)));
         if (classes.provisioner(storageClass).isEmpty()) {
             return unwritten(Action.CANNOT, stored, RestoreMessage.DATA_CLASS_MISSING, storageClass, classes.dynamic());
+        }
+        if (volume.filter(found -> classes.of(found.tree()).choosesDirectory()).isPresent()) {
+            return unwritten(Action.CANNOT, stored, RestoreMessage.DATA_SAME_DIRECTORY);
         }
         if (live.isPresent()) {
             reserved.whyUnclaimed(live.get()).ifPresent(notes::add);
@@ -240,8 +252,16 @@ public final class ReplacementPlanner {
 
     private PlanEntry replacing(PlannedData.Use use, KubeObject pvc, String storageClass) {
         VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
-        if (users.obstacle().isPresent()) {
-            return overwrites.cannot(pvc.key(), pvc, users.obstacle().get());
+        // A StatefulSet that starts would create that PVC empty.
+        Optional<Reason> obstacle = users.obstacle()
+                .or(() -> users.awaitedPvcs()
+                        .filter(name -> target.get(kind(), pvc.namespace(), name)
+                                .map(DataMarks::isHelper)
+                                .orElse(true))
+                        .findFirst()
+                        .map(name -> Reason.of(RestoreMessage.DATA_SWAP_BEGUN, name)));
+        if (obstacle.isPresent()) {
+            return overwrites.cannot(pvc.key(), pvc, obstacle.get());
         }
         var consequences = new ArrayList<>(List.of(new Consequence(
                 use == PlannedData.Use.IF_LOST ? ConsequenceType.LOST_VOLUME_REPLACED : ConsequenceType.VOLUME_REPLACED,
@@ -250,7 +270,7 @@ public final class ReplacementPlanner {
         reserved.waitingFor(pvc.key())
                 .ifPresent(other ->
                         consequences.add(new Consequence(ConsequenceType.RESERVATION_ENDS, pvc.key(), other.name())));
-        users.toStop().forEach(workload -> consequences.addAll(overwrites.ofStopping(users, workload)));
+        consequences.addAll(overwrites.ofSwapping(users));
         return overwrites
                 .builder(Action.CHANGE, pvc.key(), pvc)
                 .data(Optional.of(data(use, pvc, storageClass)))

@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
@@ -43,9 +44,10 @@ final class ReplacementUndo {
         var replacement = new PlannedData.Replacement(previous, "");
         String bound =
                 live.map(pvc -> pvc.tree().at("/spec/volumeName").asText("")).orElse("");
-        boolean isOwn = volume(bound)
-                .filter(found -> ReservedVolumes.filledBy(found).equals(restore))
-                .isPresent();
+        boolean isOwn = live.map(DataMarks::restoreOf).filter(restore::equals).isPresent()
+                || volume(bound)
+                        .filter(found -> ReservedVolumes.filledBy(found).equals(restore))
+                        .isPresent();
         boolean hasPrevious = volume(replacement.volumeName()).isPresent();
         boolean isSwapped = !bound.equals(replacement.volumeName());
         PlanEntry.Builder cannot = PlanEntry.builder(Action.CANNOT, done.kind(), key, key);
@@ -56,6 +58,10 @@ final class ReplacementUndo {
         if (hasPrevious && isSwapped && !isOwn && !bound.isEmpty()) {
             return Optional.of(
                     cannot.reason(Reason.of(RestoreMessage.CHANGED_SINCE)).build());
+        }
+        if (live.filter(pvc -> !DataMarks.incompleteSince(pvc).isEmpty()).isPresent()) {
+            return Optional.of(
+                    cannot.reason(Reason.of(RestoreMessage.DATA_NOT_SAVED)).build());
         }
         VolumeUsers users = VolumeUsers.of(target.source(), key);
         var consequences = new ArrayList<Consequence>();
@@ -68,7 +74,7 @@ final class ReplacementUndo {
                 return Optional.of(cannot.reason(users.obstacle()).build());
             }
             consequences.add(new Consequence(ConsequenceType.VOLUME_RETURNS, key, replacement.volumeName()));
-            users.toStop().forEach(workload -> consequences.addAll(overwrites.ofStopping(users, workload)));
+            consequences.addAll(overwrites.ofSwapping(users));
         } else {
             users.stopped()
                     .forEach(workload ->

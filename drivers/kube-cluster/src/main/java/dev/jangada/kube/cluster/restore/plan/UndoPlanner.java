@@ -308,6 +308,10 @@ public final class UndoPlanner {
         Optional<Written> written = index.find(number);
         if (entry.replacement().isPresent()) {
             dataNamespaces.add(entry.namespace());
+            if (entry.has(PlannedData.Use.RESERVE)
+                    && live.filter(DataMarks::isHelper).isPresent()) {
+                return undoNewVolume(entry, live.orElseThrow(), written);
+            }
             if (replacements == null) {
                 replacements = new ReplacementUndo(target, overwrites, restore.id());
             }
