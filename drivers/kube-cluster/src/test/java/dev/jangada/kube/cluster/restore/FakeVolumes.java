@@ -80,6 +80,13 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                     .putObject("persistentVolumeClaim")
                     .put("claimName", pvc.name());
         }
+        // As the real one, which the API server refuses for a PVC without a uid.
+        pod.withArray("/metadata/ownerReferences")
+                .addObject()
+                .put("apiVersion", "v1")
+                .put("kind", "PersistentVolumeClaim")
+                .put("name", pvcs.getFirst().name())
+                .put("uid", pvcs.getFirst().uid());
         beforeHelper.accept(pod, pvcs.getFirst());
         return pod;
     }

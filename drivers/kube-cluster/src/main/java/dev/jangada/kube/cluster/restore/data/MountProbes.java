@@ -43,7 +43,9 @@ final class MountProbes {
      * @param pvc a temporary PVC, which gets another name
      */
     void requireWorkingClass(ObjectNode pvc, Placement placement) {
-        ObjectKey key = DataMarks.temporaryPvc(KubeObject.of(pvc).key(), run.id);
+        ObjectKey key = DataMarks.temporaryPvc(
+                new ObjectKey(RestoredKinds.PVC, KubeObject.of(pvc).namespace(), "test"),
+                run.id + "/" + KubeObject.of(pvc).name());
         String storageClass = pvc.at("/spec/storageClassName").asText();
         List<String> names = List.of(key.name());
         pvc.withObjectProperty("metadata").put("name", key.name());
@@ -51,7 +53,8 @@ final class MountProbes {
         objects.find(key)
                 .filter(HeldPvcs::isTerminating)
                 .ifPresent(left -> objects.delete(left, DataRun.DELETION_TIMEOUT));
-        var _ = objects.create(pvc);
+        String uid = objects.create(pvc);
+        pvc.withObjectProperty("metadata").put("uid", uid);
         Optional<DataFailure> failure = Optional.empty();
         ObjectKey helper = run.startHelper(List.of(KubeObject.of(pvc)), placement, "");
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
