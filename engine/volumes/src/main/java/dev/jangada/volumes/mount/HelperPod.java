@@ -62,7 +62,7 @@ public final class HelperPod implements AutoCloseable {
     /**
      * Waits until the kubelet has mounted the PVCs.
      *
-     * @throws Problem with the reason that Kubernetes reports, if the Pod fails, is deleted, or does not start in time
+     * @throws Problem with the reason that Kubernetes reports, if the Pod fails, is deleted, or does not start in time; or as {@link #check}
      */
     public void awaitMounted(Duration timeout) {
         Backoff.Pauses pauses =
@@ -79,6 +79,8 @@ public final class HelperPod implements AutoCloseable {
                         VolumeApi.fullName(pod),
                         reason(api, spec.claims(), pod));
             }
+            // After a drain, the application may return to the node that this Pod avoids.
+            requireNoRival();
             pauses.sleep();
         }
     }
@@ -104,6 +106,10 @@ public final class HelperPod implements AutoCloseable {
         pod = api.refresh(VolumeApi.POD, pod)
                 .filter(now -> !Pods.isFinished(now) && !VolumeApi.isTerminating(now))
                 .orElseThrow(this::ended);
+        requireNoRival();
+    }
+
+    private void requireNoRival() {
         for (JsonNode claim : spec.claims()) {
             if (isShared(claim)) {
                 continue;

@@ -171,6 +171,8 @@ class TemporaryObjectsTest {
 
             var _ = storage.pod("wanted", "app", "node1", "data", "");
 
+            assertThatThrownBy(() -> helper.awaitMounted(Duration.ofMinutes(1)))
+                    .satisfies(hasProblem(MountMessage.HELPER_YIELDED));
             assertThatThrownBy(helper::check).satisfies(hasProblem(MountMessage.HELPER_YIELDED, "wanted/app", "data"));
         }
     }
