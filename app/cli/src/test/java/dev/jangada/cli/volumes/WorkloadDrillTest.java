@@ -279,7 +279,8 @@ final class WorkloadDrillTest {
         lab.apply(
                 "faults",
                 postgres("local-path") + "---\n"
-                        + podWithVolume("empty", VolumeLab.SHELL_IMAGE, "true")
+                        + podWithVolume("empty", VolumeLab.SHELL_IMAGE, "touch /data/file")
+                        + podWithVolume("unused", VolumeLab.SHELL_IMAGE, "true")
                         + podWithVolume("talks", VolumeLab.SHELL_IMAGE, EXITS_ON_ITS_DATA)
                         + podWithVolume(
                                 "queue",
@@ -293,7 +294,7 @@ final class WorkloadDrillTest {
                         .replace(
                                 "          imagePullPolicy",
                                 "          env: [{name: PGDATA, value: /tmp/pgdata}]\n          imagePullPolicy"));
-        Stream.of("empty", "gone", "talks", "queue", "zeros", Postgres.POD)
+        Stream.of("empty", "unused", "gone", "talks", "queue", "zeros", Postgres.POD)
                 .forEach(pod -> lab.awaitReady("faults", pod));
         lab.awaitReady("elsewhere", Postgres.POD);
         // A directory that the server no longer uses.
@@ -308,6 +309,8 @@ final class WorkloadDrillTest {
                 .toList()
                 .getLast();
         lab.exec("faults", Postgres.POD, "yes | dd of=$PGDATA/" + file + " bs=512 seek=32 count=1 conv=notrunc");
+        assertThat(run("backup", "create", "--volumes").code()).isZero();
+        lab.exec("faults", "empty", "rm /data/file");
         registry.delete("files");
         lab.kubectl("annotate", "pods", "--all", "-n", SHOP, "jangada.dev/drill=false");
         lab.kubectl("annotate", "pod", Postgres.POD, "-n", SHOP, "jangada.dev/drill-");
@@ -321,6 +324,7 @@ final class WorkloadDrillTest {
         assertThat(outcomes(lastDrill()))
                 .containsEntry("faults/db.statefulset", "failed: database-damaged")
                 .containsEntry("faults/empty.pod", "failed: backup-is-empty")
+                .containsEntry("faults/unused.pod", "started: files-started always-empty")
                 .containsEntry("faults/talks.pod", "restored: files-restored container-exited")
                 .containsEntry("faults/queue.pod", "not-checked: files-restored container-exited")
                 .containsEntry("faults/zeros.pod", "failed: database-damaged")

@@ -20,6 +20,7 @@ import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +150,7 @@ public final class WorkloadDrill {
 
     private void startFiles(StoredWorkload workload, Duration limit, Statements statements) {
         List<StoredDatabase> databases = StoredDatabase.find(workload, store);
-        requireData(workload, databases);
+        requireData(workload, databases, statements);
         boolean needsStart =
                 hasServer(workload, databases) || !workload.userCheck().isEmpty();
         if (needsStart) {
@@ -159,6 +160,11 @@ public final class WorkloadDrill {
         while (plan.isPresent()) {
             statements.startOver();
             plan = start(plan.get(), limit, needsStart || statements.isExpectedToStart(), statements);
+        }
+        if (isEmpty(workload)) {
+            statements.unknown(
+                    WorkloadMessage.ALWAYS_EMPTY,
+                    String.join(", ", workload.files().keySet()));
         }
         if (workload.isLive()) {
             statements.unknown(WorkloadMessage.COPIED_LIVE);
@@ -224,9 +230,11 @@ public final class WorkloadDrill {
     }
 
     /** An entry point would fill an empty directory, and the application would look healthy. */
-    private static void requireData(StoredWorkload workload, List<StoredDatabase> databases) {
-        if (workload.files().values().stream()
-                .allMatch(backup -> backup.summary().files() == 0)) {
+    private void requireData(StoredWorkload workload, List<StoredDatabase> databases, Statements statements) {
+        // Nobody may have uploaded anything yet.
+        if (isEmpty(workload)
+                && (statements.earlierRows() > 0
+                        || workload.files().values().stream().anyMatch(this::hadFiles))) {
             throw new Problem(
                     ExitCode.CORRUPT,
                     WorkloadMessage.BACKUP_IS_EMPTY,
@@ -239,6 +247,17 @@ public final class WorkloadDrill {
                 .ifPresent(image -> {
                     throw new Problem(ExitCode.CORRUPT, WorkloadMessage.NO_DATABASE_FILES, image.product());
                 });
+    }
+
+    private static boolean isEmpty(StoredWorkload workload) {
+        return workload.files().values().stream()
+                .allMatch(backup -> backup.summary().files() == 0);
+    }
+
+    private boolean hadFiles(VolumeBackup backup) {
+        return context.storage().catalog().history(backup.name()).stream()
+                .anyMatch(other ->
+                        other.time().isBefore(backup.time()) && other.summary().files() > 0);
     }
 
     private void loadDump(StoredWorkload workload, LoadableDump dump, Duration limit, Statements statements) {

@@ -55,5 +55,6 @@ public enum WorkloadMessage implements Message {
     POD_ENDED,
     OUT_OF_TIME,
     WHILE_RESTORING,
-    WHILE_STARTING
+    WHILE_STARTING,
+    ALWAYS_EMPTY
 }
