@@ -115,6 +115,11 @@ class DrillsInBrowserTest {
                                     Optional.of(Duration.ofSeconds(4)),
                                     OptionalLong.empty()),
                             new DrilledWorkload(
+                                    "shop/web.deployment",
+                                    DrilledWorkload.State.RESTORED,
+                                    Optional.of(Duration.ofSeconds(8)),
+                                    OptionalLong.empty()),
+                            new DrilledWorkload(
                                     "wiki/wiki.deployment",
                                     DrilledWorkload.State.FAILED,
                                     Optional.empty(),

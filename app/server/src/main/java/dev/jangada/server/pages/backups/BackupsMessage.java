@@ -219,5 +219,6 @@ enum BackupsMessage implements Message {
     DRILL_START,
     DRILL_RUNNING,
     DRILL_RUNNING_FACT,
-    DRILL_NOT_STARTED
+    DRILL_NOT_STARTED,
+    DRILL_RESTORED_MEANS
 }

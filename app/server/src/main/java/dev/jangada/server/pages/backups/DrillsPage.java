@@ -22,6 +22,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
@@ -47,6 +48,7 @@ import dev.jangada.server.login.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The drills of the cluster, newest first, and what is needed to run them. */
 public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandler, FormHandler {
@@ -96,14 +98,21 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                         buttonForm(context, Section.DRILLS.address(), tag("button", BackupsMessage.DRILL_START))),
                 when(
                         !workloads.isEmpty(),
-                        sheet("workloads", BackupsMessage.DRILL_WORKLOADS, workloads(format, workloads))),
+                        sheet(
+                                "workloads",
+                                BackupsMessage.DRILL_WORKLOADS,
+                                Html.all(
+                                        workloads(format, history, workloads),
+                                        when(
+                                                workloads.stream()
+                                                        .anyMatch(
+                                                                each -> each.state() == DrilledWorkload.State.RESTORED),
+                                                p(BackupsMessage.DRILL_RESTORED_MEANS))))),
                 when(
                         !history.drills().isEmpty(),
                         sheet("results", BackupsMessage.DRILL_RESULTS, results(format, listing, history))),
                 when(!setup.hasPlace() || !setup.isScheduled(), steps(setup)),
-                when(
-                        setup.hasPlace(),
-                        tag("div.cli", p(BackupsMessage.DRILL_NOW), code(data.commandLine("backup", "drill")))));
+                when(setup.hasPlace(), tag("div.cli", p(BackupsMessage.DRILL_NOW), code(command(workloads)))));
         return Optional.of(running.isPresent() ? page.unfinished() : page);
     }
 
@@ -114,6 +123,17 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
         }
         jobs.start(context.user());
         return Optional.of(new FormAnswer.GoTo(Section.DRILLS.address()));
+    }
+
+    /** Only a drill of a workload ends its failure. */
+    private String command(List<WorkloadRecord> workloads) {
+        String failed = workloads.stream()
+                .filter(WorkloadRecord::hasFailed)
+                .map(WorkloadRecord::name)
+                .collect(Collectors.joining(","));
+        return failed.isEmpty()
+                ? data.commandLine("backup", "drill")
+                : data.commandLine("backup", "drill", "--workloads", failed);
     }
 
     private Html headline(LocaleFormat format, DrillHistory history) {
@@ -175,7 +195,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                 }));
     }
 
-    private static Html workloads(LocaleFormat format, List<WorkloadRecord> workloads) {
+    private static Html workloads(LocaleFormat format, DrillHistory history, List<WorkloadRecord> workloads) {
         List<LocalizedMessage> titles = WorkloadRecord.columns();
         return table(
                 columns(
@@ -193,7 +213,11 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                     };
                     Optional<WorkloadRecord.Start> start = workload.lastStart();
                     return tr(
-                            rowHead(workload.name()),
+                            rowHead(history.drills().stream()
+                                    .filter(drill -> drill.begun().equals(workload.tried()))
+                                    .findFirst()
+                                    .map(drill -> link(Section.drill(drill), workload.name()))
+                                    .orElseGet(() -> Html.all(workload.name()))),
                             td(mark.with(workload.state().title())),
                             td(start.map(known -> format.dayAndTime(known.time()))),
                             tag("td.num.wide", workload.restore().map(format::took)),
