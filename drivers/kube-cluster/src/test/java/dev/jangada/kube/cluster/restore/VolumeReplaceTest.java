@@ -13,6 +13,7 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -251,7 +252,9 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         assertThat(policy(volumeOf("git", "files"))).isEqualTo("Delete");
         assertThat(new ReadinessCheck(plan).check(live).notReady())
                 .map(each -> each.reason().orElseThrow().message())
-                .containsExactly(RestoreMessage.DATA_NOT_CLAIMED_YET, RestoreMessage.CLAIM_SIZE);
+                .containsExactly(RestoreMessage.DATA_NOT_CLAIMED_YET, RestoreMessage.DATA_NOT_CLAIMED);
+        assertThat(new ReadinessCheck(plan).check(live).notReady().getLast().detail(Locale.ENGLISH))
+                .contains("2Gi", "1Gi");
 
         Plan again = plan(source, Optional.empty(), "git");
         assertThat(again.header().writes()).isOne();

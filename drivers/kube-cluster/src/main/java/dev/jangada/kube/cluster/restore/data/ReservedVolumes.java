@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.volumes.ClaimMatch;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
@@ -11,6 +12,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,7 +44,8 @@ public final class ReservedVolumes {
     /** Why a PVC has not taken the volume that waits for it; empty if none waits, or it is about to. */
     public Optional<Reason> whyUnclaimed(KubeObject pvc) {
         return waitingFor(pvc.key())
-                .flatMap(volume -> ClaimMatch.mismatch(volume, pvc).or(() -> ClaimMatch.obstacle(volume, pvc)));
+                .flatMap(volume -> ClaimMatch.mismatch(volume, pvc).or(() -> ClaimMatch.obstacle(volume, pvc)))
+                .map(why -> Reason.quoting(RestoreMessage.DATA_NOT_CLAIMED, locale -> List.of(why.in(locale))));
     }
 
     /** Whether a restore has filled a volume for the name of its PVC. */

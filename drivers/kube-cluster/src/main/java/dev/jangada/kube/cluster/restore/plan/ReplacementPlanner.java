@@ -104,10 +104,11 @@ public final class ReplacementPlanner {
                 entries.stream()
                         .filter(entry ->
                                 entry.action() == Action.SKIP && entry.hasReason(RestoreMessage.DATA_NO_BACKUP)));
-        if (!written.isEmpty()) {
-            notes.add(Reason.of(
-                    request.isNewCluster ? RestoreMessage.DATA_SHOW_CLAIMS : RestoreMessage.DATA_OLD_VOLUMES,
-                    folder.id()));
+        for (PlanEntry entry : written) {
+            notes.add(
+                    entry.has(PlannedData.Use.RESERVE)
+                            ? Reason.of(RestoreMessage.DATA_SHOW_CLAIMS, folder.id())
+                            : Reason.of(RestoreMessage.DATA_OLD_VOLUMES));
             request.newClass.ifPresent(name -> notes.add(Reason.of(RestoreMessage.DATA_OTHER_CLASS, name)));
         }
         notes.addAll(backups.notes(entries));
@@ -241,7 +242,7 @@ public final class ReplacementPlanner {
             return unwritten(Action.CANNOT, stored, RestoreMessage.DATA_SAME_DIRECTORY);
         }
         if (live.isPresent()) {
-            reserved.whyUnclaimed(live.get()).ifPresent(notes::add);
+
             return replacing(PlannedData.Use.REPLACE, live.get(), storageClass);
         }
         return PlanEntry.builder(Action.CREATE, kind(), stored.key(), stored.key())
