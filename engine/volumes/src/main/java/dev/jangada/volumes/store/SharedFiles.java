@@ -1,15 +1,18 @@
 package dev.jangada.volumes.store;
 
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeName;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.read.BlobReader;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** How much of an older backup of a volume is found at the same paths in a newer one. It reads directories only, one entry at a time. */
+/** How much of an older backup of a volume is found at the same paths in a newer one. It reads directories, one entry at a time, and no file but PostgreSQL's control file. */
 final class SharedFiles {
 
     private final BlobReader blobs;
@@ -18,6 +21,7 @@ final class SharedFiles {
     private long sameNames;
     private long bytesInSameNames;
     private long sameBytes;
+    private boolean isOtherDatabase;
 
     private SharedFiles(BlobReader blobs, long maxFiles) {
         this.blobs = blobs;
@@ -56,6 +60,19 @@ final class SharedFiles {
         return sameBytes;
     }
 
+    /** Whether PostgreSQL was initialized again. A small database still has most of its bytes then, because they are its templates. */
+    boolean isOtherDatabase() {
+        return isOtherDatabase;
+    }
+
+    private long systemIdentifier(Node controlFile) {
+        return controlFile.content().isEmpty()
+                ? 0
+                : ByteBuffer.wrap(Arrays.copyOf(
+                                blobs.load(Blob.data(controlFile.content().getFirst())), Long.BYTES))
+                        .getLong();
+    }
+
     private void compare(Node older, Optional<Node> newer) {
         Optional<Node> same = newer.filter(node -> node.type() == older.type());
         if (older.type() == NodeType.DIRECTORY) {
@@ -82,6 +99,7 @@ final class SharedFiles {
     }
 
     private void count(Node older, Node newer) {
+        isOtherDatabase |= older.name().equals("pg_control") && systemIdentifier(older) != systemIdentifier(newer);
         sameNames++;
         bytesInSameNames += Math.min(older.size(), newer.size());
         // Each chunk counts once, because most chunks of a block volume can be zeros.

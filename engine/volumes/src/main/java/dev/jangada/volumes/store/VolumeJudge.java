@@ -5,6 +5,7 @@ import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.holds.OpenHolds;
+import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.Problem;
 import java.time.DateTimeException;
@@ -132,9 +133,14 @@ final class VolumeJudge {
         long needed = Math.ceilDiv(Math.max(1, stillIncluded(held, record)), BackupJudge.RETURN_FACTOR);
         long bytes = record.summary().bytes();
         boolean isSudden = last.summary().bytes() * BackupJudge.RETURN_FACTOR < bytes && !isOtherClaim(held, record);
+        // A restore has put the files there, and the application may have changed them all since.
+        boolean wasFilled = held.equals(last)
+                && record.volume().filter(ReservedVolumes::wasFilled).isPresent();
         return bytes >= needed
                 && compare(held, content, Long.MAX_VALUE)
-                        .filter(shared -> (isSudden ? shared.bytesInSameNames() : shared.sameBytes()) >= needed)
+                        .filter(shared -> !shared.isOtherDatabase() || !isOtherClaim(held, record))
+                        .filter(shared ->
+                                (isSudden || wasFilled ? shared.bytesInSameNames() : shared.sameBytes()) >= needed)
                         .isPresent();
     }
 
