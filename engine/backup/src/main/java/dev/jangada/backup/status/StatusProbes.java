@@ -11,6 +11,7 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.problem.Problem;
 import dev.jangada.tls.Pem;
@@ -112,6 +113,7 @@ final class StatusProbes {
                     .kinds()
                     .find(new GroupKind("", "PersistentVolumeClaim"))
                     .map(kind -> api.names().apply(kind).stream()
+                            .filter(name -> !DataMarks.isTemporaryName(name.name()))
                             .map(name -> name.namespace() + "/" + name.name())
                             .collect(Collectors.toSet()));
         } catch (Problem countedFromTheLastRun) {

@@ -4,6 +4,7 @@ import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
@@ -220,6 +221,7 @@ public record VolumeInventory(
         source.kinds().find(CLAIM).ifPresent(kind -> {
             var _ = source.read(kind, Selection.ALL, claim -> names.add(VolumeName.of(claim)));
         });
+        names.removeIf(name -> DataMarks.isTemporaryName(name.name()));
         return names;
     }
 

@@ -75,6 +75,11 @@ public final class DataMarks {
         return volume.path("spec").has("hostPath") && !volume.path("spec").has("nodeAffinity");
     }
 
+    /** Whether a name is that of a temporary PVC, of a restore or of a backup. */
+    public static boolean isTemporaryName(String name) {
+        return name.matches(".*-jangada-[0-9a-f]{8}");
+    }
+
     /** Whether a PVC exists only to fill a volume for another one. */
     public static boolean isTemporary(KubeObject pvc) {
         return !annotation(pvc.tree(), TEMPORARY_FOR).isEmpty();
@@ -108,7 +113,7 @@ public final class DataMarks {
     /** A volume that an undo takes from a temporary PVC is released again, and stays incomplete, so that no restore binds it unchecked. */
     public static void keepUnchecked(ObjectNode volume, JsonNode live) {
         ObjectKey held = ReservedVolumes.claim(live);
-        if (held.name().matches(".*-jangada-[0-9a-f]{8}")
+        if (isTemporaryName(held.name())
                 && volume.path("spec").has("claimRef")
                 && !ReservedVolumes.claim(volume).equals(held)) {
             volume.withObject("/spec/claimRef").put("uid", UUID.randomUUID().toString());
