@@ -106,9 +106,10 @@ final class RebuiltClusterTest {
         installStorage();
         helm("early");
         Workstation fresh = workstation("new", Workstation.passphrase(old.sheet()));
-        fresh.must(Workstation.command(old.sheet(), "setup -r") + " --yes --kubeconfig "
-                + lab.cluster().kubeconfig());
-        String restored = fresh.must("jangada volumes restore --new-cluster --from backup:latest --yes");
+        fresh.must(Workstation.command(old.sheet(), "setup -r") + " --yes");
+        String kubeconfig = " --kubeconfig " + lab.cluster().kubeconfig();
+        String restored = fresh.must("jangada volumes restore --new-cluster --from backup:latest --yes --config "
+                + fresh.home().resolve(".config/jangada/clusters/production/jangada.yaml") + kubeconfig);
         helm("shop");
         helm("early");
         new Flux(lab).start(IN_GIT);
@@ -120,7 +121,7 @@ final class RebuiltClusterTest {
         assertThatThrownBy(() -> lab.exec("shop", Postgres.POD, LOG_IN.replace("$APP", "$OTHER")))
                 .hasMessageContaining("password");
         assertThat(lab.exec("site", "web-0", "cat /data/file")).isEqualTo("uploaded\n");
-        assertThat(fresh.must(restored.replaceFirst("(?s).*(jangada restore report \\S+).*", "$1")))
+        assertThat(fresh.must(restored.replaceFirst("(?s).*(jangada restore report [^\n]+).*", "$1")))
                 .contains("3 of 3");
         Wait.until(
                 Duration.ofMinutes(2),
@@ -129,6 +130,15 @@ final class RebuiltClusterTest {
                         .shell("journalctl -u kustomize-controller -o cat")
                         .contains("PersistentVolumeClaim/site/files\":\"unchanged"),
                 () -> new LabException("Flux still sees a drift"));
+
+        lab.exec("site", "web-0", "echo rewritten >/data/file");
+        lab.kubectl("delete", "pvc/" + Postgres.CLAIM, "pod/" + Postgres.POD, "-n", "early");
+        lab.awaitReady("early", Postgres.POD);
+        var _ = fresh.run("jangada setup --new-cluster --no-schedule --yes" + kubeconfig);
+        assertThat(fresh.run("jangada status --timeout 120s").stdout())
+                .as("only the database that has started empty has lost its data")
+                .contains("early/data-db-0")
+                .doesNotContain("site/files", "shop/data-db-0");
     }
 
     /** The class local-path waits for the first consumer. */

@@ -10,6 +10,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreReport.Failure;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.source.SelectionArguments;
 import dev.jangada.operations.source.SourceName;
@@ -197,6 +198,9 @@ final class RestoreText implements RestoreOutput {
                             : RestoreCommandMessage.RESTORE_NEXT_RESUME,
                     withRepository));
         }
+        if (consequences.has(ConsequenceType.VOLUME_RESERVED)) {
+            commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_REPORT, withRepository));
+        }
         if (consequences.leavesStopped()) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withoutRepository));
         }
@@ -207,7 +211,7 @@ final class RestoreText implements RestoreOutput {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_DIFF, diffArguments(header)));
         }
         commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_REPORT, withRepository));
-        return commands;
+        return commands.stream().distinct().toList();
     }
 
     /** An undo needs the repository only for volume data that was saved there. */

@@ -107,9 +107,11 @@ public final class ReplacementPlanner {
         for (PlanEntry entry : written) {
             notes.add(
                     entry.has(PlannedData.Use.RESERVE)
-                            ? Reason.of(RestoreMessage.DATA_SHOW_CLAIMS, folder.id())
+                            ? Reason.of(RestoreMessage.DATA_SHOW_CLAIMS)
                             : Reason.of(RestoreMessage.DATA_OLD_VOLUMES));
-            request.newClass.ifPresent(name -> notes.add(Reason.of(RestoreMessage.DATA_OTHER_CLASS, name)));
+            request.newClass
+                    .filter(entry.replacement().orElseThrow().storageClass()::equals)
+                    .ifPresent(name -> notes.add(Reason.of(RestoreMessage.DATA_OTHER_CLASS, name)));
         }
         notes.addAll(backups.notes(entries));
         try (var writer = new PlanWriter(folder.plan())) {

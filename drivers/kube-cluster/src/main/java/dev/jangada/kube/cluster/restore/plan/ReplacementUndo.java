@@ -73,7 +73,7 @@ final class ReplacementUndo {
             if (users.obstacle().isPresent()) {
                 return Optional.of(cannot.reason(users.obstacle()).build());
             }
-            consequences.add(new Consequence(ConsequenceType.VOLUME_RETURNS, key, replacement.volumeName()));
+            consequences.add(new Consequence(ConsequenceType.VOLUME_RETURNS, key, bound));
             consequences.addAll(overwrites.ofSwapping(users));
         } else {
             users.stopped()
