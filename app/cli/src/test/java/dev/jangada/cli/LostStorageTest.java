@@ -108,7 +108,7 @@ class LostStorageTest {
 
     private void deploy() {
         lab.installPostgres();
-        ObjectNode retained = (ObjectNode) lab.cluster().api().get("/apis/storage.k8s.io/v1/storageclasses/rbd-ext4");
+        ObjectNode retained = lab.cluster().api().get("/apis/storage.k8s.io/v1/storageclasses/rbd-ext4");
         retained.put("reclaimPolicy", "Retain").putObject("metadata").put("name", "retained");
         lab.apply("default", retained.toString());
         var database = new Postgres(lab, "shop");

@@ -112,8 +112,8 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         post(finished);
         api.patch(api.resources().path(finished) + "/status", Made.yaml("{status: {phase: Succeeded}}"));
         FakeSource earlier = backup("blog", "fast")
-                .add((ObjectNode) api.get("/api/v1/namespaces/blog/persistentvolumeclaims/data-db-0"))
-                .add((ObjectNode) api.get("/api/v1/persistentvolumes/" + other));
+                .add(api.get("/api/v1/namespaces/blog/persistentvolumeclaims/data-db-0"))
+                .add(api.get("/api/v1/persistentvolumes/" + other));
         files.whileWriting = () -> assertThat(pods("shop")).isEmpty();
         Plan plan = plan(live, Optional.empty(), "shop", "blog");
 
@@ -275,9 +275,8 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         String old = bind("released", "data");
         String path = "/api/v1/namespaces/released/persistentvolumeclaims/data";
         api.patch("/api/v1/persistentvolumes/" + old, Made.yaml("{spec: {persistentVolumeReclaimPolicy: Retain}}"));
-        FakeSource source = backup("released", "fast")
-                .add((ObjectNode) api.get(path))
-                .add((ObjectNode) api.get("/api/v1/persistentvolumes/" + old));
+        FakeSource source =
+                backup("released", "fast").add(api.get(path)).add(api.get("/api/v1/persistentvolumes/" + old));
         api.delete(path);
         until(() -> !api.answers(path), "the PVC is gone");
         unmountable.put(old, "FailedMount");
