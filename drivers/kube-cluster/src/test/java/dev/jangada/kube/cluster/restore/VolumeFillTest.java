@@ -343,12 +343,14 @@ final class VolumeFillTest extends VolumeDataTarget {
                 .containsExactlyInAnyOrder(
                         "deleted new-volume true",
                         "on-lost-node new-volume true",
-                        "retained kept false",
+                        "retained if-empty true",
+                        "pv-which-retained if-empty false",
                         "nfs if-empty true",
                         "pv-which-nfs if-empty false",
                         "lost new-volume false");
         assertThat(entry(plan, "lost").hasReason(RestoreMessage.DATA_MISSING)).isTrue();
         files.contents.put("pv-which-nfs", CURRENT);
+        files.contents.put("pv-which-retained", CURRENT);
         assertThat(apply(plan, source).failures()).isEmpty();
         assertThat(volumeOf("which", "retained")).isEqualTo("pv-which-retained");
         assertThat(files.contents)
@@ -357,6 +359,8 @@ final class VolumeFillTest extends VolumeDataTarget {
                         FakeVolumes.BACKED_UP,
                         volumeOf("which", "on-lost-node"),
                         FakeVolumes.BACKED_UP,
+                        "pv-which-retained",
+                        CURRENT,
                         volumeOf("which", "nfs"),
                         CURRENT));
     }
