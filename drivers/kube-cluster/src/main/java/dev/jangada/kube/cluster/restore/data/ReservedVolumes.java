@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The filled volumes that wait for a PVC by its name. Kubernetes binds such a volume before it provisions one, whoever creates the PVC. */
+/** The filled volumes that wait for a PVC by its name. Kubernetes binds such a volume before it provisions one, no matter which client creates the PVC. */
 public final class ReservedVolumes {
 
     /** Annotation of a volume that was filled for a name, with the ID of the restore. It stays when the volume is bound. */
