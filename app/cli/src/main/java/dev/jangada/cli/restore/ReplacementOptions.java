@@ -1,5 +1,6 @@
 package dev.jangada.cli.restore;
 
+import dev.jangada.cli.common.ListItemConverter;
 import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
@@ -31,6 +32,7 @@ final class ReplacementOptions {
             names = "--storage-class",
             paramLabel = "NAME",
             split = ",",
+            converter = ListItemConverter.class,
             descriptionKey = "volumes.restore.storage-class")
     private List<String> storageClasses = new ArrayList<>();
 
