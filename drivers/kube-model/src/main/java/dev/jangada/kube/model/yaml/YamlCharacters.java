@@ -5,7 +5,6 @@ import dev.jangada.problem.Problem;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
  * Makes SnakeYAML accept a tab between a colon and its value, as libyaml and kubectl do. Tabs in the indentation stay
@@ -14,7 +13,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * <p>SnakeYAML uses {@link #peek(int)} to skip spaces, {@link #peek()} to count the indentation of a block, and
  * {@link #prefixForward} for the content of texts, so tabs there are not changed.
  */
-final class YamlCharacters extends StreamReader {
+final class YamlCharacters extends YamlWindow {
 
     /** The state at the beginning of a line. */
     private static final int NOTHING = -1;

@@ -185,4 +185,17 @@ class KubeYamlTest {
                 .hasMessageContaining("line 2")
                 .hasMessageNotContaining("hunter2");
     }
+
+    /** A window that is copied for each kilobyte would need more than ten minutes for this. */
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "'%s'", "|-\n  %s"})
+    void aValueNearTheLimitIsReadWhole(String style) {
+        String value = "x\ud83d\udea3".repeat(10 << 20);
+
+        assertThat(KubeYaml.read("a: " + style.formatted(value) + "\nb: c")
+                        .path("a")
+                        .asText()
+                        .equals(value))
+                .isTrue();
+    }
 }
