@@ -22,6 +22,7 @@ import org.yaml.snakeyaml.reader.ReaderException;
 public final class YamlReader {
 
     private static final int DEEPEST = 100;
+    private static final String NO_BREAK_SPACE = "a no-break space stands where a plain one must be";
 
     private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
     private static final Set<String> TRUTH = Set.of("true", "True", "TRUE", "false", "False", "FALSE");
@@ -96,8 +97,7 @@ public final class YamlReader {
             when marked.getProblemMark() != null
                     && NoBreakSpace.line(marked.getProblemMark()).isPresent() ->
                 new MalformedYamlException(
-                        NoBreakSpace.line(marked.getProblemMark()).getAsInt(),
-                        "a no-break space stands where a plain one must be");
+                        NoBreakSpace.line(marked.getProblemMark()).getAsInt(), NO_BREAK_SPACE);
             case MarkedYAMLException marked
             when marked.getProblemMark() != null ->
                 new MalformedYamlException(
@@ -139,6 +139,9 @@ public final class YamlReader {
                 yield new YamlValue.Items(items, at);
             }
             case AliasEvent _ -> new YamlValue.Alias(at);
+            case ScalarEvent scalar
+            when scalar.isPlain() && scalar.getValue().contains(":\u00a0") ->
+                throw new MalformedYamlException(at, NO_BREAK_SPACE);
             case ScalarEvent scalar -> scalar(scalar, at);
             default -> throw new MalformedYamlException(at, "a value is missing");
         };
@@ -150,6 +153,9 @@ public final class YamlReader {
             int where = line;
             if (!(key instanceof ScalarEvent name)) {
                 throw new MalformedYamlException(where, "a key must be a word");
+            }
+            if (name.isPlain() && name.getValue().startsWith("\u00a0")) {
+                throw new MalformedYamlException(where, NO_BREAK_SPACE);
             }
             fields.add(new YamlValue.Field(name.getValue(), where, value(take(), depth + 1)));
         }

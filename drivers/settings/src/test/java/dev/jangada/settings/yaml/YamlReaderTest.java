@@ -96,6 +96,8 @@ class YamlReaderTest {
                 "a: {b: c#d: e#|2|expected ',' or '}'",
                 "a: b#c: \"d#e: f#g: h#|2|unexpected end",
                 "a: b#c:\u00a0d#e: f#|2|no-break space",
+                "a:#  b:\u00a0c#|2|no-break space",
+                "a:#\u00a0\u00a0b: c#|2|no-break space",
                 "a: [1#|1|but got <stream end>",
                 "a: b#c: d\u0007#|2|special characters are not allowed",
                 "\ud83d\udea3: b#c: d#e: \"f#|3|unexpected end"
