@@ -74,6 +74,8 @@ public final class Main {
         System.setProperty("java.util.logging.config.class", Logging.class.getName());
         // picocli would look for Groovy, and for that open every jar.
         System.setProperty("picocli.disable.closures", "true");
+        // It would warn of a quote in a list, which is an ordinary character here.
+        System.setProperty("picocli.trace", "OFF");
         // The same for types of java.sql, which the runtime of the archive does not have.
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
         try {
