@@ -257,6 +257,11 @@ public final class GlobalOptions {
         return Optional.ofNullable(memberName);
     }
 
+    /** Whether the only cluster that the user has set up is selected, without having been named. */
+    public boolean isClusterImplied() {
+        return memberName != null && List.of().equals(userFleetOptions);
+    }
+
     /** Takes the value of {@code --cluster} for a command line with {@code --fleet}. */
     void selectMember(@Nullable String name) {
         if (config != null) {

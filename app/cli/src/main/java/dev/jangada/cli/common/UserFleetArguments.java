@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -38,6 +39,10 @@ final class UserFleetArguments {
     /** Commands that create settings, or have their own. */
     private static final Set<String> INDEPENDENT = Set.of(
             "setup", "demo", "config init", "config schema", "cluster init", "cluster import", "options", "completion");
+
+    /** Commands that take the ID of a restore. */
+    private static final Set<String> WITH_RESTORE_ID =
+            Set.of("restore resume", "restore start", "restore undo", "restore report", "restore remove");
 
     private static final Set<String> OPTIONS_OF_A_CLUSTER =
             Set.of("--kubeconfig", "--context", "--repository", "-r", INVENTORY, "--endpoints", "--etcd-endpoints");
@@ -85,6 +90,17 @@ final class UserFleetArguments {
 
     /** Runs the command with the cluster that applies, and returns its exit code. */
     int run(IntSupplier command) {
+        Optional<String> id = restoreId().filter(_ -> globals.config().isEmpty());
+        if (id.isPresent()) {
+            // A restore continues with the settings that it began with.
+            List<String> owners = fleet.namesWithRestore(id.get());
+            boolean isOutside = fleet.otherRestores().has(id.get());
+            if (owners.size() + (isOutside ? 1 : 0) == 1) {
+                owners.forEach(
+                        name -> globals.selectUserCluster(fleet.member(Optional.of(name)), true, Optional.empty()));
+                return command.getAsInt();
+            }
+        }
         List<String> names = hasOtherSettings() ? List.of() : fleet.names();
         if (names.isEmpty()) {
             selector().ifPresent(option -> {
@@ -107,6 +123,13 @@ final class UserFleetArguments {
             return command.getAsInt();
         }
         return runWithUserCluster(command);
+    }
+
+    private Optional<String> restoreId() {
+        return levels.getLast().matchedPositionals().stream()
+                .filter(_ -> WITH_RESTORE_ID.contains(commandName))
+                .flatMap(parameter -> parameter.stringValues().stream())
+                .findFirst();
     }
 
     private boolean hasOtherSettings() {
@@ -219,6 +242,7 @@ final class UserFleetArguments {
                 .flatMap(level -> Stream.concat(
                         level.matchedOptions().stream().map(OptionSpec::longestName),
                         level.matchedArgs().stream()
+                                .filter(argument -> !isOtherSide(argument))
                                 .flatMap(argument -> argument.stringValues().stream())
                                 .filter(value -> value.startsWith("live:"))));
         return Stream.concat(
@@ -227,6 +251,16 @@ final class UserFleetArguments {
                         .filter(variable -> !terminal.environment()
                                 .getOrDefault(variable, "")
                                 .isEmpty()));
+    }
+
+    /** Whether a cluster in an argument is only where a backup goes, so that the settings still say where the backup is. */
+    private boolean isOtherSide(ArgSpec argument) {
+        boolean readsBackup = levels.getLast().matchedArgs().stream()
+                .flatMap(each -> each.stringValues().stream())
+                .anyMatch(value -> value.startsWith("backup:"));
+        boolean isTarget =
+                argument instanceof OptionSpec option && option.longestName().equals("--to");
+        return readsBackup && (isTarget || cluster.isPresent());
     }
 
     private static int explained(IntSupplier command, UnaryOperator<Problem> explanation) {

@@ -11,12 +11,15 @@ import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kube.model.Json;
+import dev.jangada.operations.fleet.UserFleet;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +48,14 @@ final class RestoreListCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         restore.requireNoOptions("list");
         var summaries = new ArrayList<RestoreSummary>();
-        boolean all = read(jangada, summaries::add);
+        var undos = new HashMap<String, String>();
+        boolean all = true;
+        for (Restores restores : listed()) {
+            all &= read(jangada, restores, summaries::add);
+            if (!output.isJson()) {
+                undos.putAll(restores.completeUndos());
+            }
+        }
         summaries.sort(Comparator.comparing(summary -> summary.plan().header().created()));
         if (output.isJson()) {
             ObjectNode document = Json.object().put("formatVersion", 1);
@@ -54,9 +64,17 @@ final class RestoreListCommand implements Callable<Integer> {
         } else if (summaries.isEmpty()) {
             jangada.terminal().say(RestoreCommandMessage.RESTORE_LIST_EMPTY);
         } else {
-            table(summaries);
+            table(summaries, undos);
         }
         return (all ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
+    }
+
+    /** A user who has named no cluster also sees the restores that were made without its settings. */
+    private List<Restores> listed() {
+        Restores own = RestoreRun.restores(jangada);
+        return jangada.globals().isClusterImplied()
+                ? List.of(own, new UserFleet(jangada.folders()).otherRestores())
+                : List.of(own);
     }
 
     /**
@@ -64,9 +82,9 @@ final class RestoreListCommand implements Callable<Integer> {
      *
      * @return whether all could be read
      */
-    static boolean read(Jangada jangada, Consumer<RestoreSummary> summaries) {
+    static boolean read(Jangada jangada, Restores restores, Consumer<RestoreSummary> summaries) {
         boolean all = true;
-        for (RestoreFolder folder : RestoreRun.restores(jangada).list()) {
+        for (RestoreFolder folder : restores.list()) {
             try {
                 summaries.accept(RestoreSummary.of(folder));
             } catch (Problem problem) {
@@ -77,9 +95,8 @@ final class RestoreListCommand implements Callable<Integer> {
         return all;
     }
 
-    private void table(List<RestoreSummary> summaries) {
+    private void table(List<RestoreSummary> summaries, Map<String, String> undos) {
         Terminal terminal = jangada.terminal();
-        Map<String, String> undos = RestoreRun.restores(jangada).completeUndos();
         var table = new TextTable(5);
         // The ID has the time, too.
         table.omitIfTooWide(2);

@@ -64,7 +64,7 @@ final class RestoreRemoveCommand implements Callable<Integer> {
         }
         Restores restores = RestoreRun.restores(jangada);
         var all = new ArrayList<RestoreSummary>();
-        var _ = RestoreListCommand.read(jangada, all::add);
+        var _ = RestoreListCommand.read(jangada, restores, all::add);
         List<RestoreSummary> chosen = age == null ? named(restores, all) : old(all, since(age));
         Terminal terminal = jangada.terminal();
         if (chosen.isEmpty()) {

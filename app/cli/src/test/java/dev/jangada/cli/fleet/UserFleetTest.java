@@ -134,6 +134,13 @@ class UserFleetTest {
         assertThat(said(command + " -v")).contains("jangada: ").doesNotContain("repository-of", "using the settings");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"restore --from backup:latest --to live:other", "diff backup:latest live:other --cluster prod"})
+    void theTargetOfABackupLeavesItsSettingsAlone(String command) {
+        assertThat(said(command + " -v")).contains("using the settings in " + fleet.file("prod"));
+    }
+
     @Test
     void theErrorSaysHowToCombineBoth() {
         String options = "--fleet " + fleet.directory() + " --cluster prod";

@@ -42,12 +42,37 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
     public KubeconfigContext kubeAccess(String source, Optional<String> context) {
         Optional<String> chosen = context.or(this::context);
         var access = new KubeconfigContext(kubeconfig(), chosen, source);
-        return user.settings().member().map(member -> pinned(access, member)).orElse(access);
+        return user.settings()
+                .member()
+                .map(member -> pinned(access, member))
+                .map(own -> context.isPresent() && overrides.kubeconfig().isEmpty() ? withNamedContext(own) : own)
+                .orElse(access);
+    }
+
+    /** The kubeconfig of the settings may be a copy from before the user had the other cluster. */
+    private KubeconfigContext withNamedContext(KubeconfigContext own) {
+        return Stream.of(own.kubeconfig(), Optional.<Path>empty(), Optional.of(usualKubeconfig()))
+                .map(file -> new KubeconfigContext(file, own.context(), own.sourceName()))
+                .filter(ClusterAccess::hasContext)
+                .findFirst()
+                .orElse(own);
+    }
+
+    private static boolean hasContext(KubeconfigContext access) {
+        try {
+            return access.context().equals(Optional.of(LiveCluster.contextName(access)));
+        } catch (Problem missing) {
+            return false;
+        }
+    }
+
+    private Path usualKubeconfig() {
+        return user.folders().home().resolve(".kube").resolve("config");
     }
 
     /** The current context and the process's {@code $KUBECONFIG} could lead to any cluster of the fleet. */
     private KubeconfigContext pinned(KubeconfigContext access, FleetMember member) {
-        Path usual = user.folders().home().resolve(".kube").resolve("config");
+        Path usual = usualKubeconfig();
         if (access.context().isPresent()) {
             return new KubeconfigContext(
                     Optional.of(access.kubeconfig().orElse(usual)), access.context(), access.sourceName());

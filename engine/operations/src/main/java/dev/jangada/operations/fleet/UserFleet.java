@@ -4,6 +4,7 @@ import dev.jangada.files.Directories;
 import dev.jangada.files.UserFolders;
 import dev.jangada.kube.cluster.ApiErrors;
 import dev.jangada.kube.cluster.ClusterEndpoint;
+import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.operations.access.AccessMessage;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.access.Locations;
@@ -150,6 +151,16 @@ public record UserFleet(UserFolders folders) {
                             settings.copies().stream().map(CopySettings::url))
                     .anyMatch(own -> Locations.isSamePlace(own, url));
         });
+    }
+
+    /** The names of the clusters that have a restore with an ID. IDs are times, so that is nearly always one or none. */
+    public List<String> namesWithRestore(String id) {
+        return matching(member -> new Restores(member.stateFolder(folders)).has(id));
+    }
+
+    /** The restores that were planned without the settings of a fleet, for example with {@code --context}. */
+    public Restores otherRestores() {
+        return new Restores(folders.state().resolve("jangada"));
     }
 
     private List<String> matching(Predicate<FleetMember> wanted) {

@@ -95,6 +95,11 @@ public final class Restores {
                 .orElseThrow(() -> new Problem(ExitCode.USAGE, RestoreMessage.NO_RESTORE, id));
     }
 
+    /** Whether there is a restore with an ID. */
+    public boolean has(String id) {
+        return folders.find(id).isPresent();
+    }
+
     /**
      * All restores, the oldest first.
      *
