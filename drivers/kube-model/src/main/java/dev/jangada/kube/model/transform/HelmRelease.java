@@ -15,6 +15,9 @@ import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
@@ -44,6 +47,35 @@ public final class HelmRelease {
     /** The manifest in a record, without hooks; empty if the record cannot be read. */
     public static Optional<String> manifestOf(JsonNode object) {
         return content(object).map(content -> content.path("manifest").asText());
+    }
+
+    /** The namespace of the release in a record. Flux stores the record in another one if a HelmRelease has a target namespace. */
+    public static Optional<String> namespaceOf(JsonNode object) {
+        return content(object)
+                .map(content -> content.path("namespace").asText())
+                .filter(NameMapping.DNS_LABEL.asMatchPredicate());
+    }
+
+    /** The names of the CRDs in the chart's folder {@code crds}. Helm installs them once, and does not list them in the manifest. */
+    public static Set<String> definitionsOf(JsonNode object) {
+        var names = new TreeSet<String>();
+        for (JsonNode file : content(object).orElseGet(Json::object).at("/chart/files")) {
+            if (file.path("name").asText().matches("crds/.*[.](yaml|yml|json)")
+                    && file.path("data").isTextual()) {
+                try {
+                    var _ = HelmManifest.edit(
+                            new String(file.path("data").binaryValue(), StandardCharsets.UTF_8), (kind, each) -> {
+                                if (kind.equals(TransformedKinds.DEFINITION)) {
+                                    names.add(each.at("/metadata/name").asText());
+                                }
+                                return true;
+                            });
+                } catch (IOException notInstalledByHelmEither) {
+                    continue;
+                }
+            }
+        }
+        return names;
     }
 
     /** The hooks in a record, each as {@code KIND/NAME}. */
@@ -97,6 +129,17 @@ public final class HelmRelease {
             FieldPaths.replace(content, "namespace", map);
             editObjects(content, (kind, each) -> {
                 NamespaceReferences.replace(kind, each, map);
+                return true;
+            });
+        });
+    }
+
+    /** Changes the objects in a record, and the values that the user gave, which the next upgrade may reuse. */
+    static void edit(ObjectNode record, BiConsumer<GroupKind, ObjectNode> objects, Consumer<JsonNode> values) {
+        change(record, content -> {
+            values.accept(content.path("config"));
+            editObjects(content, (kind, each) -> {
+                objects.accept(kind, each);
                 return true;
             });
         });

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Maps old names to new ones. All names are replaced at once, so two names can be swapped; other names stay. */
 final class NameMapping {
@@ -84,10 +83,14 @@ final class NameMapping {
         return other;
     }
 
-    /** Warnings about old names that did not occur. */
+    /** The old names that did not occur. */
+    List<String> unusedNames() {
+        return names.keySet().stream().filter(name -> !used.contains(name)).toList();
+    }
+
+    /** Warnings about {@link #unusedNames}. */
     List<Problem> unused(Message message) {
-        String left =
-                names.keySet().stream().filter(name -> !used.contains(name)).collect(Collectors.joining(", "));
+        String left = String.join(", ", unusedNames());
         return left.isEmpty() ? List.of() : List.of(new Problem(ExitCode.USAGE, message, left));
     }
 }

@@ -9,6 +9,11 @@ final class TransformedKinds {
     static final GroupKind NAMESPACE = core("Namespace");
     static final GroupKind NODE = core("Node");
     static final GroupKind POD = core("Pod");
+    static final GroupKind CONFIG_MAP = core("ConfigMap");
+    static final GroupKind SECRET = core("Secret");
+    static final GroupKind SERVICE = core("Service");
+    static final GroupKind RESOURCE_QUOTA = core("ResourceQuota");
+    static final GroupKind INGRESS = new GroupKind("networking.k8s.io", "Ingress");
     static final GroupKind ENDPOINTS = core("Endpoints");
     static final GroupKind PERSISTENT_VOLUME = core("PersistentVolume");
     static final GroupKind PERSISTENT_VOLUME_CLAIM = core("PersistentVolumeClaim");
@@ -58,6 +63,12 @@ final class TransformedKinds {
             "spec jobTemplate spec template spec");
 
     private TransformedKinds() {}
+
+    /** Whether a kind belongs to a third party or to the Gateway API. */
+    static boolean isCustom(GroupKind kind) {
+        String group = kind.group();
+        return (group.contains(".") && !group.endsWith(".k8s.io")) || group.equals("gateway.networking.k8s.io");
+    }
 
     private static GroupKind core(String kind) {
         return new GroupKind("", kind);

@@ -12,6 +12,9 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.parser.Parser;
 
 /**
@@ -50,6 +53,19 @@ public final class KubeYaml {
     public static JsonNode read(String name, String text) {
         try {
             return read(text);
+        } catch (Problem problem) {
+            throw new Problem(problem, problem.exitCode(), YamlMessage.AT, name, problem);
+        }
+    }
+
+    /** Reads all documents that are not empty. Error messages name the text. */
+    public static List<JsonNode> readAll(String name, String text) {
+        var documents = new YamlToJson(new StringReader(text));
+        try {
+            return Stream.generate(documents::next)
+                    .takeWhile(Optional::isPresent)
+                    .map(Optional::orElseThrow)
+                    .toList();
         } catch (Problem problem) {
             throw new Problem(problem, problem.exitCode(), YamlMessage.AT, name, problem);
         }

@@ -1,0 +1,90 @@
+package dev.jangada.kube.model.transform;
+
+import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.Selection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces host names and their suffixes. A domain also has servers outside the cluster, such as a mail server. So applications get a new
+ * name only for a host that the restored objects serve, or that a mapping names in full. Thread-safe.
+ */
+final class HostNames {
+
+    private static final Set<String> ROUTING_GROUPS = Set.of(
+            "gateway.networking.k8s.io",
+            "traefik.io",
+            "traefik.containo.us",
+            "networking.istio.io",
+            "projectcontour.io",
+            "route.openshift.io");
+    private static final GroupKind CERTIFICATE = new GroupKind("cert-manager.io", "Certificate");
+    private static final String EXTERNAL_DNS = "metadata.annotations.external-dns.alpha.kubernetes.io/hostname";
+
+    private final NameMapping suffixes;
+    private final Set<String> served = new HashSet<>();
+
+    /** Reads the selected routes of a source. */
+    HostNames(Map<String, String> suffixes, ObjectSource source, Selection selection) {
+        this.suffixes = new NameMapping(suffixes);
+        served.addAll(suffixes.keySet());
+        Selection namespaces = Selection.ALL.withNamespaces(selection.namespaces(), selection.exceptNamespaces());
+        source.kinds().all().stream()
+                .filter(kind -> !suffixes.isEmpty()
+                        && isRoute(kind.groupKind())
+                        && source.coverage().covers(kind.groupKind()))
+                .forEach(kind -> {
+                    var _ = source.read(
+                            kind,
+                            namespaces,
+                            route -> TextFields.edit(kind.groupKind(), route.tree(), (path, text) -> {
+                                return isServed(kind.groupKind(), path) ? DnsNames.replace(text, this::serve) : text;
+                            }));
+                });
+    }
+
+    private String serve(String name) {
+        served.add(name.toLowerCase(Locale.ROOT));
+        return name;
+    }
+
+    NameMapping mapping() {
+        return suffixes;
+    }
+
+    private static boolean isRoute(GroupKind kind) {
+        return kind.equals(TransformedKinds.INGRESS)
+                || kind.equals(CERTIFICATE)
+                || (ROUTING_GROUPS.contains(kind.group())
+                        && kind.kind().matches(".*(Route(TCP)?|Gateway)|VirtualService|HTTPProxy"));
+    }
+
+    /** Whether a field has names under which the object is reached. */
+    static boolean isServed(GroupKind kind, String path) {
+        return (isRoute(kind) && path.startsWith("spec.")) || path.equals(EXTERNAL_DNS);
+    }
+
+    /** @param isServed whether every name below a suffix is replaced */
+    String replace(String text, boolean isServed) {
+        return suffixes.names().isEmpty()
+                ? text
+                : DnsNames.replace(text, written -> {
+                    String name = written.toLowerCase(Locale.ROOT);
+                    return suffixOf(name)
+                            .filter(_ -> isServed || served.contains(name))
+                            .map(suffix -> name.substring(0, name.length() - suffix.length()) + suffixes.map(suffix))
+                            .orElse(written);
+                });
+    }
+
+    private Optional<String> suffixOf(String name) {
+        return suffixes.names().keySet().stream()
+                .filter(suffix -> name.equals(suffix) || name.endsWith("." + suffix))
+                .max(Comparator.comparingInt(String::length));
+    }
+}
