@@ -22,6 +22,7 @@ public enum CommandMessage implements Message {
     USAGE_QUOTE_COMMAND,
     USAGE_SEE_HELP,
     OUTPUT_FAILED,
+    NO_NAMESPACE_WITH_LABELS,
     NO_KIND_FITS,
     GAP,
     DUMP_LEFT_OUT,

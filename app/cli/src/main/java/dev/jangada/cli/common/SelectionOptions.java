@@ -2,6 +2,7 @@ package dev.jangada.cli.common;
 
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
+import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
@@ -11,12 +12,16 @@ import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that select objects of many kinds, for {@code @Mixin}. Values are globs; each option may be repeated or hold commas. */
 public final class SelectionOptions {
+
+    @Option(names = "--namespace-selector", paramLabel = "SELECTOR", descriptionKey = "selection.namespace-selector")
+    String namespaceLabels = "";
 
     @Option(
             names = "--exclude-namespaces",
@@ -77,9 +82,33 @@ public final class SelectionOptions {
     public Selection selection(List<String> only, ObjectSource... sources) {
         return Selection.ALL
                 .withKinds(kindGlobs(kinds, sources), kindGlobs(exceptKinds, sources))
-                .withNamespaces(globs(only), globs(exceptNamespaces))
+                .withNamespaces(globs(labelled(only, sources)), globs(exceptNamespaces))
                 .withNames(globs(names), globs(exceptNames))
                 .withSelectors(LabelSelector.of(labels), FieldSelector.of(fields));
+    }
+
+    /** Those of the wanted namespaces that have the labels in any source. No names would mean all, so that is refused. */
+    private List<String> labelled(List<String> only, ObjectSource... sources) {
+        LabelSelector selector = LabelSelector.of(namespaceLabels);
+        if (selector.isAll()) {
+            return only;
+        }
+        Selection wanted =
+                Selection.ALL.withNamespaces(globs(only), List.of()).withSelectors(selector, FieldSelector.ALL);
+        var names = new TreeSet<String>();
+        for (ObjectSource source : sources) {
+            source.kinds().find(new GroupKind("", "Namespace")).ifPresent(kind -> {
+                var _ = source.read(kind, wanted, namespace -> names.add(namespace.name()));
+            });
+        }
+        if (names.isEmpty()) {
+            throw new Problem(
+                    ExitCode.USAGE,
+                    CommandMessage.NO_NAMESPACE_WITH_LABELS,
+                    namespaceLabels,
+                    sources[0].provenance().source());
+        }
+        return List.copyOf(names);
     }
 
     /** Finds the kinds of some words. A word that matches no kind is refused, because it is probably mistyped. */

@@ -11,8 +11,11 @@ import dev.jangada.kube.cluster.restore.source.ReleaseScope;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.transform.MappingType;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.NodeMapping;
+import dev.jangada.kube.model.transform.VeleroMappings;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -35,6 +39,7 @@ import picocli.CommandLine.Option;
 final class PlanOptions {
 
     private static final String MAPPING = "OLD=NEW";
+    private static final String VELERO_FILE = "velero:";
 
     /** As much as etcd takes for the ConfigMap that Velero wants them in, and more. */
     private static final int MOST_BYTES_OF_RULES = 8 << 20;
@@ -158,6 +163,14 @@ final class PlanOptions {
             descriptionKey = "restore.node-mapping")
     List<String> nodeMapping = new ArrayList<>();
 
+    @Option(
+            names = "--map",
+            split = ",",
+            converter = ListItemConverter.class,
+            paramLabel = "TYPE:OLD=NEW",
+            descriptionKey = "restore.map")
+    private List<String> mappings = new ArrayList<>();
+
     @Option(names = "--resource-modifiers", paramLabel = "FILE", descriptionKey = "restore.resource-modifiers")
     @Nullable
     Path modifiers;
@@ -202,6 +215,7 @@ final class PlanOptions {
             throw new Problem(
                     ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--force-conflicts", "--existing merge");
         }
+        Mappings mapped = mappings();
         var options = new RestoreOptions(
                 selection,
                 existing,
@@ -211,16 +225,39 @@ final class PlanOptions {
                         .flatMap(word -> source.kinds().find(word).stream())
                         .map(ResourceKind::resourceName)
                         .toList(),
-                NamespaceMapping.parse(namespaceMapping).names(),
-                nodes(),
+                NamespaceMapping.parse(pairs(namespaceMapping, mapped, MappingType.NAMESPACE))
+                        .names(),
+                nodes(pairs(nodeMapping, mapped, MappingType.NODE)),
                 rules(),
-                namespace);
+                namespace,
+                "",
+                mapped.without(MappingType.NAMESPACE, MappingType.NODE));
         return release == null ? options : ReleaseScope.select(source, options, release);
     }
 
-    private Map<String, String> nodes() {
-        NodeMapping mapping = NodeMapping.parse(nodeMapping);
-        return nodeMapping.stream()
+    private Mappings mappings() {
+        return Mappings.parse(mappings.stream()
+                .flatMap(word -> {
+                    if (!word.startsWith(VELERO_FILE)) {
+                        return Stream.of(word);
+                    }
+                    String file = word.substring(VELERO_FILE.length());
+                    return VeleroMappings.read(file, read(Path.of(file))).stream();
+                })
+                .toList());
+    }
+
+    /** Namespaces and nodes also have options of their own. */
+    private static List<String> pairs(List<String> ofOwnOption, Mappings mapped, MappingType type) {
+        return Stream.concat(
+                        ofOwnOption.stream(),
+                        mapped.of(type).entrySet().stream().map(pair -> pair.getKey() + "=" + pair.getValue()))
+                .toList();
+    }
+
+    private static Map<String, String> nodes(List<String> pairs) {
+        NodeMapping mapping = NodeMapping.parse(pairs);
+        return pairs.stream()
                 .map(word -> word.substring(0, word.indexOf('=')))
                 .collect(Collectors.toMap(Function.identity(), mapping::map));
     }
@@ -230,13 +267,17 @@ final class PlanOptions {
         if (file == null) {
             return "";
         }
+        String text = read(file);
+        if (text.isBlank()) {
+            // In a plan an empty text means that there are no rules.
+            throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_MODIFIERS_EMPTY, file);
+        }
+        return text;
+    }
+
+    private static String read(Path file) {
         try {
-            String text = UserText.read(file, MOST_BYTES_OF_RULES, ExitCode.USAGE);
-            if (text.isBlank()) {
-                // In a plan an empty text means that there are no rules.
-                throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_MODIFIERS_EMPTY, file);
-            }
-            return text;
+            return UserText.read(file, MOST_BYTES_OF_RULES, ExitCode.USAGE);
         } catch (IOException e) {
             throw new Problem(
                     e,

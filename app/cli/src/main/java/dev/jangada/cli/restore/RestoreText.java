@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreReport.Failure;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.source.SelectionArguments;
 import dev.jangada.operations.source.SourceName;
@@ -233,6 +234,7 @@ final class RestoreText implements RestoreOutput {
                 && options.namespaceMapping().isEmpty()
                 && options.nodeMapping().isEmpty()
                 && options.release().isEmpty()
+                && options.mappings().equals(Mappings.NONE)
                 && options.modifiers().isEmpty();
     }
 

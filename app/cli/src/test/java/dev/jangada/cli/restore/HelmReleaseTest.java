@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -331,6 +332,111 @@ class HelmReleaseTest {
         assertThat(result.out()).containsIgnoringWhitespaces("this Helm release record cannot be parsed");
         assertThat(helm("list -n staging")).contains("wiki").doesNotContain("blog");
         assertThat(cluster.api().answers(path.replace("docs", "staging"))).isFalse();
+    }
+
+    @Test
+    void aBackupFromInsideAnUpgradeNeitherLocksTheReleaseNorRepeatsItsHook() throws IOException {
+        Path hook = Files.writeString(folder.resolve("chart/templates/hook.yaml"), """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-delete-policy: hook-succeeded}}
+            spec: {restartPolicy: Never, containers: [{name: migrate, image: migrate}]}
+            """);
+        CompletableFuture<String> upgrade =
+                CompletableFuture.supplyAsync(() -> helm("upgrade wiki CHART --set mode=bad"));
+        await(() -> cluster.api().answers(DOCS + "/pods/migrate"));
+        user.must("backup", "create");
+        cluster.kubectl(
+                        "patch",
+                        "pod/migrate",
+                        "-n=docs",
+                        "--subresource=status",
+                        "-p={\"status\":{\"phase\":\"Succeeded\"}}")
+                .orFail();
+        assertThat(upgrade.join()).contains("deployed");
+
+        assertThat(restore("--release wiki --existing replace"))
+                .containsIgnoringWhitespaces("in progress", "Pod docs/migrate", "sh.helm.release.v1.wiki.v3");
+
+        assertThat(mode("wiki")).isEqualTo("good");
+        assertThat(cluster.api().answers(DOCS + "/pods/migrate")).isFalse();
+        Files.delete(hook);
+        helm("upgrade wiki CHART --set mode=fixed");
+        assertThat(mode("wiki")).isEqualTo("fixed");
+    }
+
+    @Test
+    void theRecordOfAFailedUpgradeIsRolledBackToo() throws IOException {
+        String history = helm("history wiki");
+        Files.writeString(
+                folder.resolve("chart/templates/invalid.yaml"),
+                "{apiVersion: v1, kind: Service, metadata: {name: no-ports}}");
+        assertThat(helm(cluster, "upgrade wiki CHART --reuse-values").exit()).isNotZero();
+        assertThat(helm("history wiki")).contains("failed");
+
+        restore("--release wiki --existing replace");
+
+        assertThat(helm("history wiki")).isEqualTo(history);
+    }
+
+    /** Flux keeps the records of a HelmRelease with a target namespace beside the HelmRelease. */
+    @Test
+    void aReleaseIsInTheNamespaceThatItsRecordNames() {
+        String name = "/secrets/sh.helm.release.v1.blog.v1";
+        String flux = "/api/v1/namespaces/flux-system";
+        cluster.kubectl("create", "namespace", "flux-system").orFail();
+        ObjectNode record = cluster.api().get(DOCS + name);
+        record.withObjectProperty("metadata").retain("name", "labels").put("namespace", "flux-system");
+        cluster.apply(record);
+        cluster.api().delete(DOCS + name);
+        user.must("backup", "create");
+
+        for (String options : List.of("--release blog", "--release blog -n docs", "--release docs/blog")) {
+            cluster.api().delete(flux + name);
+            cluster.api().delete(DOCS + "/configmaps/blog");
+            assertThat(restore(options)).contains("2 created").doesNotContain("wiki");
+            assertThat(mode("blog")).isEqualTo("first");
+        }
+
+        ObjectNode original = cluster.api().get(flux + name);
+        restore("--release blog --namespace-mapping docs=staging --existing replace");
+        assertThat(cluster.api().answers("/api/v1/namespaces/staging/configmaps/blog"))
+                .isTrue();
+        assertThat(cluster.api().get(flux + name)).isEqualTo(original);
+    }
+
+    @Test
+    void whatAReleaseNeedsIsRestoredOrNamed() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("chart/crds")).resolve("pages.yaml"), """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: pages.example.org}
+            spec:
+              group: example.org
+              scope: Namespaced
+              names: {kind: Page, plural: pages}
+              versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+            """);
+        Files.writeString(folder.resolve("chart/templates/web.yaml"), """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: web}
+            spec: {containers: [{name: web, image: web, envFrom: [{secretRef: {name: login}}, {secretRef: {name: extra, optional: true}}]}]}
+            """);
+        cluster.kubectl("create", "secret", "generic", "login", "-n=docs").orFail();
+        helm("install news CHART");
+        cluster.api().delete(DOCS + "/configmaps/news");
+        user.must("backup", "create");
+        helm("uninstall news");
+        cluster.kubectl("delete", "crd/pages.example.org", "secret/login", "-n=docs")
+                .orFail();
+
+        assertThat(restore("--release news"))
+                .containsIgnoringWhitespaces(
+                        "+ CustomResourceDefinition.apiextensions.k8s.io pages.example.org",
+                        "Secret docs/login (Pod docs/web)",
+                        "neither the source nor the target has: ConfigMap docs/news.")
+                .doesNotContain("extra");
     }
 
     @Test

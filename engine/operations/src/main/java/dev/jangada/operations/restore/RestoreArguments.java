@@ -42,6 +42,7 @@ public final class RestoreArguments {
         options.statusKinds().forEach(kind -> arguments.addAll(List.of("--status", kind)));
         mapping(arguments, "--namespace-mapping", options.namespaceMapping());
         mapping(arguments, "--node-mapping", options.nodeMapping());
+        options.mappings().words().forEach(word -> arguments.addAll(List.of("--map", word)));
         if (!options.modifiers().isEmpty()) {
             arguments.add("--resource-modifiers");
         }

@@ -5,6 +5,8 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.transform.FieldMapping;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.NodeMapping;
 import dev.jangada.kube.model.transform.ResourceModifiers;
@@ -32,6 +34,9 @@ public final class RestoreTransform {
     static Transform of(RestoreOptions options, ObjectSource source) {
         var steps = new ArrayList<Transform>();
         modifiers(options, source).ifPresent(steps::add);
+        if (!options.mappings().equals(Mappings.NONE)) {
+            steps.add(new FieldMapping(options.mappings(), source, options.selection()));
+        }
         if (!options.namespaceMapping().isEmpty()) {
             steps.add(NamespaceMapping.of(options.namespaceMapping()));
         }

@@ -13,6 +13,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.SelectionJson;
 import dev.jangada.kube.model.compare.Fingerprint;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.kube.model.transform.Mappings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -162,6 +163,9 @@ final class PlanJson {
         if (!options.release().isEmpty()) {
             json.put("release", options.release());
         }
+        options.mappings()
+                .words()
+                .forEach(word -> json.withArrayProperty("mappings").add(word));
         json.set("selection", SelectionJson.of(options.selection()));
         return json;
     }
@@ -180,7 +184,8 @@ final class PlanJson {
                 json.path("modifiers").asText(),
                 // Plans of the first release have none; their sources always name the namespace.
                 json.path("sourceNamespace").asText("default"),
-                json.path("release").asText(""));
+                json.path("release").asText(""),
+                Mappings.parse(words(json.path("mappings"))));
     }
 
     private static void map(ObjectNode json, Map<String, String> map) {

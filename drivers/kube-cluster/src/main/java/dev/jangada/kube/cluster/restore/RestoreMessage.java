@@ -171,6 +171,16 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NOT_CLAIMED("data-not-claimed"),
     AWAITING_HELPERS("awaiting-helpers"),
     AWAITING_USERS("awaiting-users"),
+    HELM_PENDING("helm-pending"),
+    CLASS_MISSING("class-missing"),
+    CLASS_NOT_SERVED("class-not-served"),
+    CLASS_DIFFERS("class-differs"),
+    SHARED_OBJECT_MISSING("shared-object-missing"),
+    OBJECTS_MISSING("objects-missing"),
+    HELM_OBJECTS_MISSING("helm-objects-missing"),
+    BINDINGS_MISSING("bindings-missing"),
+    DEFINITIONS_WITHOUT_OPERATOR("definitions-without-operator"),
+    NO_MATCHING_NODE("no-matching-node"),
     NO_SUCH_RELEASE("no-such-release"),
     WHICH_RELEASE("which-release");
 

@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.transform.Mappings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param modifiers the content of a resource modifier file, empty for none
  * @param sourceNamespace the namespace of objects that do not name one, as in manifests
  * @param release the Helm release to which the selection is limited, as {@code NAMESPACE/NAME}; empty for none
+ * @param mappings new names of classes, images, hosts and Services
  */
 public record RestoreOptions(
         Selection selection,
@@ -31,7 +33,8 @@ public record RestoreOptions(
         Map<String, String> nodeMapping,
         String modifiers,
         String sourceNamespace,
-        String release) {
+        String release,
+        Mappings mappings) {
 
     /** Creates missing objects, with their {@code managedFields}, and changes no existing one. */
     public static final RestoreOptions DEFAULT = new RestoreOptions(
@@ -52,7 +55,7 @@ public record RestoreOptions(
         nodeMapping = Map.copyOf(nodeMapping);
     }
 
-    /** Options that are not limited to a Helm release. */
+    /** Options without a Helm release and {@link #mappings}. */
     public RestoreOptions(
             Selection selection,
             ExistingPolicy existing,
@@ -73,7 +76,8 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                "");
+                "",
+                Mappings.NONE);
     }
 
     /** Limits the selection to a Helm release. */
@@ -88,7 +92,24 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                other);
+                other,
+                mappings);
+    }
+
+    /** Replaces the mappings of classes, images, hosts and Services. */
+    public RestoreOptions with(Mappings others) {
+        return new RestoreOptions(
+                selection,
+                existing,
+                volumes,
+                flags,
+                statusKinds,
+                namespaceMapping,
+                nodeMapping,
+                modifiers,
+                sourceNamespace,
+                release,
+                others);
     }
 
     /** Replaces the selection. */
@@ -103,7 +124,8 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                release);
+                release,
+                mappings);
     }
 
     /** Replaces the policy for existing objects. */
@@ -118,7 +140,8 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                release);
+                release,
+                mappings);
     }
 
     /** Replaces the policy for volumes. */
@@ -133,7 +156,8 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                release);
+                release,
+                mappings);
     }
 
     /** Replaces the boolean options. */
@@ -148,7 +172,8 @@ public record RestoreOptions(
                 nodeMapping,
                 modifiers,
                 sourceNamespace,
-                release);
+                release,
+                mappings);
     }
 
     /** Turns a boolean option on. */
@@ -156,6 +181,15 @@ public record RestoreOptions(
         var all = EnumSet.of(flag);
         all.addAll(flags);
         return with(all);
+    }
+
+    /** The name in the source of a namespace of the target. */
+    public String originalNamespace(String namespace) {
+        return namespaceMapping.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(namespace))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(namespace);
     }
 
     /** Whether a boolean option is on. */

@@ -17,9 +17,16 @@ public final class RestoredKinds {
     /** PersistentVolumeClaim. */
     public static final GroupKind PVC = new GroupKind("", "PersistentVolumeClaim");
 
-    /** CustomResourceDefinition. */
+    /** HorizontalPodAutoscaler. */
     public static final GroupKind HPA = new GroupKind("autoscaling", "HorizontalPodAutoscaler");
 
+    public static final GroupKind CLUSTER_ROLE = new GroupKind("rbac.authorization.k8s.io", "ClusterRole");
+
+    public static final GroupKind CLUSTER_ROLE_BINDING = new GroupKind(CLUSTER_ROLE.group(), "ClusterRoleBinding");
+
+    public static final GroupKind ROLE_BINDING = new GroupKind(CLUSTER_ROLE.group(), "RoleBinding");
+
+    /** CustomResourceDefinition. */
     public static final GroupKind CRD = new GroupKind("apiextensions.k8s.io", "CustomResourceDefinition");
 
     private RestoredKinds() {}

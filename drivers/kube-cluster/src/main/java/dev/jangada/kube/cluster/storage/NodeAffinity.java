@@ -14,10 +14,14 @@ public final class NodeAffinity {
 
     /** Whether a node can mount a volume. Every node can if the volume has no affinity. */
     public static boolean allows(JsonNode volume, String node, JsonNode labels) {
+        return matchesAny(terms(volume), node, labels);
+    }
+
+    /** Whether a node matches one of some {@code nodeSelectorTerms}, or there are none. */
+    public static boolean matchesAny(JsonNode terms, String node, JsonNode labels) {
         JsonNode fields = Json.object().put("metadata.name", node);
-        return !isRequired(volume)
-                || terms(volume)
-                        .valueStream()
+        return terms.isEmpty()
+                || terms.valueStream()
                         .anyMatch(term -> matches(term.path("matchExpressions"), labels)
                                 && matches(term.path("matchFields"), fields));
     }

@@ -3,9 +3,13 @@ package dev.jangada.kube.cluster.restore.analysis;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.source.CopiedServices;
+import dev.jangada.kube.cluster.restore.source.DefaultMark;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sanitize.AccountToken;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -86,17 +90,22 @@ final class AccessRules {
     }
 
     /** Analyzes a write to an Ingress or a route of the Gateway API. */
-    static void route(Write write, boolean isCopy) {
-        JsonNode spec = write.after().path("spec");
+    static void route(Write write, boolean isCopy, Optional<KubeObject> original) {
         if (isCopy) {
-            sharedHosts(
-                    write,
-                    Stream.concat(
-                            spec.path("rules").valueStream().map(rule -> rule.path("host")),
-                            spec.path("hostnames").valueStream()));
+            List<JsonNode> taken = hosts(
+                            original.<JsonNode>map(KubeObject::tree).orElse(write.after()))
+                    .toList();
+            sharedHosts(write, hosts(write.after()).filter(taken::contains));
         } else if (write.isDelete() || write.changes("/spec")) {
             write.add(ConsequenceType.TRAFFIC_CHANGES);
         }
+    }
+
+    private static Stream<JsonNode> hosts(JsonNode route) {
+        JsonNode spec = route.path("spec");
+        return Stream.concat(
+                spec.path("rules").valueStream().map(rule -> rule.path("host")),
+                spec.path("hostnames").valueStream());
     }
 
     private static void sharedHosts(Write write, Stream<JsonNode> hosts) {
@@ -170,15 +179,8 @@ final class AccessRules {
 
     /** Analyzes a write to a StorageClass, IngressClass or PriorityClass. */
     static void defaultClass(Write write) {
-        if (isDefault(write.after()) && !isDefault(write.before())) {
+        if (DefaultMark.isSet(write.after()) && !DefaultMark.isSet(write.before())) {
             write.add(ConsequenceType.DEFAULT_CLASS);
         }
-    }
-
-    private static boolean isDefault(JsonNode tree) {
-        return tree.path("globalDefault").asBoolean()
-                || tree.at("/metadata/annotations").properties().stream()
-                        .anyMatch(annotation -> annotation.getKey().endsWith("/is-default-class")
-                                && annotation.getValue().asBoolean());
     }
 }

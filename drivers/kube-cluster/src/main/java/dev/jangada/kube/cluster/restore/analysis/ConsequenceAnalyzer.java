@@ -57,6 +57,7 @@ public final class ConsequenceAnalyzer {
     private final NodeRules nodes;
     private final DeletionRules deletions;
     private final GitOpsRules gitOps;
+    private final CopyRules copies;
 
     /**
      * Creates the analyzer of one plan.
@@ -65,6 +66,16 @@ public final class ConsequenceAnalyzer {
      */
     public ConsequenceAnalyzer(
             RestoreTarget target, RestoreOptions options, Origin origin, Predicate<String> namespaceExists) {
+        this(target.source(), target, options, origin, namespaceExists);
+    }
+
+    /** The same for a plan that can rename namespaces, and so needs the Services of its source. */
+    public ConsequenceAnalyzer(
+            ObjectSource source,
+            RestoreTarget target,
+            RestoreOptions options,
+            Origin origin,
+            Predicate<String> namespaceExists) {
         this.options = options;
         this.origin = origin;
         this.state = new TargetState(target, namespaceExists);
@@ -75,6 +86,7 @@ public final class ConsequenceAnalyzer {
         this.nodes = new NodeRules(target);
         this.deletions = new DeletionRules(state);
         this.gitOps = new GitOpsRules(state, origin);
+        this.copies = new CopyRules(source, options);
     }
 
     /** Whether the consequences of a kind depend on the planned workloads and Services, so that it must be planned after them. */
@@ -116,6 +128,7 @@ public final class ConsequenceAnalyzer {
         check(write, () -> analyzeKind(write, isCopy, original));
         check(write, () -> deletions.analyze(write));
         check(write, () -> gitOps.analyze(write, isCopy));
+        check(write, () -> copies.analyze(write));
         List<Consequence> found = write.consequences();
         return found.isEmpty() ? entry : entry.toBuilder().consequences(found).build();
     }
@@ -164,7 +177,7 @@ public final class ConsequenceAnalyzer {
                 access.service(write, isCopy, () -> keepsClusterIp(original));
                 original.filter(_ -> isCopy).ifPresent(service -> AccessRules.copiedNodePorts(write, service.tree()));
             }
-            case "Ingress", "HTTPRoute", "GRPCRoute", "TLSRoute" -> AccessRules.route(write, isCopy);
+            case "Ingress", "HTTPRoute", "GRPCRoute", "TLSRoute" -> AccessRules.route(write, isCopy, original);
             case "NetworkPolicy" -> access.networkPolicy(write);
             case "ConfigMap", "Secret" -> access.configuration(write, isCopy);
             case "ServiceAccount", "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding" ->

@@ -29,6 +29,8 @@ public enum ConsequenceType implements Message {
     SCHEMA_FIELDS_REMOVED("schema-fields-removed", Category.DATA_LOSS),
     FINALIZER_RUNS("finalizer-runs", Category.EXTERNAL),
     SHARED_EXTERNAL_RESOURCE("shared-external-resource", Category.EXTERNAL),
+    COPY_USES_ORIGINAL("copy-uses-original", Category.EXTERNAL),
+    COPY_NAMES_ORIGINAL("copy-names-original", Category.EXTERNAL),
     SHARED_HOST("shared-host", Category.EXTERNAL),
     SHARED_VOLUME("shared-volume", Category.EXTERNAL),
     LOAD_BALANCER_RELEASED("load-balancer-released", Category.EXTERNAL),
@@ -80,7 +82,8 @@ public enum ConsequenceType implements Message {
     HELM_RELEASE_MISSING("helm-release-missing", Category.NOTICE),
     ROLLOUT_HELD("rollout-held", Category.NOTICE),
     CONFIG_IN_USE("config-in-use", Category.NOTICE),
-    DEFAULT_CLASS("default-class", Category.NOTICE);
+    DEFAULT_CLASS("default-class", Category.NOTICE),
+    DEFAULT_KEPT("default-kept", Category.NOTICE);
 
     private static final Set<ConsequenceType> REPEATED_IN_REPORT = EnumSet.of(
             PVC_DELETED_BY_SCALE_DOWN,
@@ -91,6 +94,7 @@ public enum ConsequenceType implements Message {
             VOLUME_WITHOUT_NODE,
             VOLUME_NOT_CHECKED,
             SHARED_EXTERNAL_RESOURCE,
+            COPY_USES_ORIGINAL,
             ARGO_CD_REVERTS,
             FLUX_REVERTS,
             NEW_ADDRESS,

@@ -129,7 +129,23 @@ final class DataRules {
             return UNAFFECTED;
         }
         return sharesOriginal(source)
-                .orElseGet(() -> applies() ? verdicts.computeIfAbsent(source.key(), _ -> decide(source)) : UNAFFECTED);
+                .orElseGet(() -> applies()
+                        ? verdicts.computeIfAbsent(source.key(), _ -> decide(source))
+                        : ofProvisioned(source));
+    }
+
+    /** A PVC that exists has got its new volume already, so a copy can be refreshed with the command that made it. */
+    private Verdict ofProvisioned(KubeObject pvc) {
+        String namespace = options.namespaceMapping().getOrDefault(pvc.namespace(), pvc.namespace());
+        return options.volumes() == VolumePolicy.PROVISION
+                        && inventory.hasNamespace(namespace)
+                        && inventory.hasClaim(namespace, pvc.name())
+                ? new Verdict(
+                        true,
+                        Optional.of(PlannedData.of(PlannedData.Use.KEPT, Optional.empty())),
+                        Optional.empty(),
+                        Optional.empty())
+                : UNAFFECTED;
     }
 
     /** Refuses a copy that would get the directory of its original. Deleting the copy would delete the original's files. */

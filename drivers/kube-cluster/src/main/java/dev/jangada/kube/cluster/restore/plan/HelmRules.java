@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.restore.plan;
 
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
+import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.source.HelmRevision;
@@ -39,17 +40,24 @@ final class HelmRules {
     /**
      * The records in the target that Helm would prefer to a restored, deployed revision, and that the restore does not overwrite.
      *
-     * @param sourceNamespace the namespace of the release in the source
+     * @param entry that of the restored revision
      */
-    List<HelmRevision> competitors(HelmRevision restored, String namespace, String sourceNamespace) {
+    List<HelmRevision> competitors(HelmRevision restored, PlanEntry entry) {
         if (!restored.deployed() || context.options().existing() == ExistingPolicy.SKIP) {
             return List.of();
         }
-        return others(namespace, restored)
+        return others(entry.namespace(), restored)
                 .filter(live -> live.deployed() || live.number() > restored.number())
-                .filter(live -> !context.objects()
-                        .isRestored(new ObjectKey(
-                                kind.groupKind(), sourceNamespace, live.key().name())))
+                .filter(live -> {
+                    var stored = new ObjectKey(
+                            kind.groupKind(),
+                            entry.source().namespace(),
+                            live.key().name());
+                    // If nothing has changed since the source, a pending operation may still be running.
+                    return entry.action().writes()
+                            ? !context.objects().isRestored(stored)
+                            : context.objects().get(stored).isEmpty();
+                })
                 .toList();
     }
 

@@ -118,11 +118,18 @@ final class KindPlanner {
     }
 
     private DesiredState.Result desiredState(KubeObject source) {
-        Optional<List<Consequence>> omissions = context.helmCopies().omissions(source);
+        Optional<List<Consequence>> omissions = omissions(source);
         DesiredState.Result result = context.desiredState().of(source, kind, omissions.orElse(List.of()));
         return omissions.isEmpty() && result instanceof DesiredState.Ready
                 ? new DesiredState.Impossible(Reason.of(RestoreMessage.HELM_RECORD_UNREADABLE))
                 : result;
+    }
+
+    /** What an object loses on its way; empty if that is unknown. */
+    private Optional<List<Consequence>> omissions(KubeObject source) {
+        return DefaultClasses.keptDefault(context, kind, source)
+                .map(List::of)
+                .or(() -> context.helmCopies().omissions(source));
     }
 
     /** The object's namespace in the target. A manifest may name one for a cluster-scoped kind. */
@@ -371,6 +378,7 @@ final class KindPlanner {
             return;
         }
         context.data().onPlanned(draft);
+        JsonNode tree = desired.tree();
         if (writes) {
             // An existing PVC that gets data needs a temporary one to be created.
             context.webhooks()
@@ -379,14 +387,14 @@ final class KindPlanner {
                             desired,
                             draft.writesData() ? Action.CREATE : draft.action(),
                             draft.updateStrategy()));
-            if (context.objects().clusterScope().onlyRequired()) {
-                context.findings().addClasses(RequiredObjects.classesOf(desired));
+            context.dependencies().add(desired.key(), tree);
+            if (draft.action() == Action.CREATE) {
+                context.findings().addCreated(desired.key());
             }
             if (kind.groupKind().equals(RestoredKinds.CRD)) {
                 context.findings().addDefined(desired);
             }
         }
-        JsonNode tree = desired.tree();
         boolean ownersLater = false;
         boolean missingOwner = false;
         for (Owner owner : OwnerReferences.of(tree)) {
@@ -400,7 +408,11 @@ final class KindPlanner {
         }
         context.objects().notes().onSelect(source);
         if (!writes) {
-            to.add(context.data().withWarning(source, draft));
+            // An upgrade that fails or hangs adds a record, and leaves the deployed one as it is.
+            to.add(HelmRevision.of(desired)
+                    .filter(_ -> draft.action() == Action.SAME)
+                    .map(revision -> rollBack(draft, revision))
+                    .orElseGet(() -> context.data().withWarning(source, draft)));
             return;
         }
         if (missingOwner) {
@@ -418,8 +430,7 @@ final class KindPlanner {
                 .grant(context.grants().of(desired, source.key(), draft.live().isPresent()));
         PlanEntry analyzed = context.consequences().analyze(builder.build(), current, tree, Optional.of(source));
         PlanEntry entry = with(
-                context.data().withWarning(source, analyzed),
-                context.helmCopies().omissions(source).orElseThrow());
+                context.data().withWarning(source, analyzed), omissions(source).orElseThrow());
         to.add(HelmRevision.of(desired)
                 .map(revision -> rollBack(entry, revision))
                 .or(() ->
@@ -439,8 +450,7 @@ final class KindPlanner {
 
     /** Plans to delete the records that compete with a restored revision of a Helm release. */
     private PlanEntry rollBack(PlanEntry entry, HelmRevision revision) {
-        List<HelmRevision> competitors =
-                helm.competitors(revision, entry.namespace(), entry.source().namespace());
+        List<HelmRevision> competitors = helm.competitors(revision, entry);
         if (competitors.isEmpty()) {
             return entry;
         }

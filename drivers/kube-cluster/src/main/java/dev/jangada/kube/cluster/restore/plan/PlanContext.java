@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param dryRun sends updates with {@code dryRun=All}; empty if the target is no running cluster
  * @param pruning decides which objects are deleted
  * @param findings what the planners find out for each other
+ * @param dependencies what the written objects need
  * @param inventory objects of the target that matter to many others
  * @param webhooks collects the admission webhooks that the plan needs; empty if they are not checked
  * @param grants finds privileges that objects give
@@ -39,6 +40,7 @@ record PlanContext(
         Optional<ObjectUpdater> dryRun,
         PruneRules pruning,
         PlanFindings findings,
+        Dependencies dependencies,
         TargetInventory inventory,
         Optional<WebhookCheck> webhooks,
         GrantDetector grants,

@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore.plan;
 
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.apply.RequestBodies;
 import dev.jangada.kube.cluster.restore.data.MissingPvcs;
 import dev.jangada.kube.cluster.restore.source.CustomResourceDefinitions;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the planners of single kinds find out for each other and for the plan's header. Safe for use by several threads. */
 final class PlanFindings {
@@ -32,7 +34,7 @@ final class PlanFindings {
     private final Set<GroupKind> ownerKinds = ConcurrentHashMap.newKeySet();
     private final LongAdder missingOwners = new LongAdder();
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
-    private final Set<ObjectKey> classes = ConcurrentHashMap.newKeySet();
+    private final Set<ObjectKey> createdShared = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> missingSystemObjects = ConcurrentHashMap.newKeySet();
     private final MissingPvcs missingPvcs = new MissingPvcs();
     private volatile boolean hasManagedFields;
@@ -75,6 +77,11 @@ final class PlanFindings {
                         .orElse(found));
     }
 
+    /** The kinds of {@link #addDefined}. */
+    Stream<ResourceKind> definedKinds() {
+        return definedKinds.values().stream();
+    }
+
     /** Adds a kind that a webhook converts between versions. */
     void addWebhookConverted(GroupKind kind) {
         webhookConverted.add(kind);
@@ -112,13 +119,17 @@ final class PlanFindings {
         return namespaces;
     }
 
-    /** Adds classes that a restored object names. */
-    void addClasses(Set<ObjectKey> keys) {
-        classes.addAll(keys);
+    /** Adds a class or ClusterRoleBinding that the plan creates, and ignores other objects. */
+    void addCreated(ObjectKey key) {
+        if (key.namespace().isEmpty()
+                && (ClassKind.of(key.groupKind()).isPresent()
+                        || key.groupKind().equals(RestoredKinds.CLUSTER_ROLE_BINDING))) {
+            createdShared.add(key);
+        }
     }
 
-    Set<ObjectKey> classes() {
-        return classes;
+    boolean isCreated(ObjectKey key) {
+        return createdShared.contains(key);
     }
 
     /** Looks whether an object of the source has {@code managedFields}. */

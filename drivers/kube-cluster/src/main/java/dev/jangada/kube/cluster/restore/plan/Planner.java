@@ -104,11 +104,16 @@ public final class Planner {
                 dryRun(objects, key),
                 new PruneRules(options, source, this.target),
                 new PlanFindings(),
+                new Dependencies(options, source.coverage().selection()),
                 inventory,
                 webhooks(objects),
                 new GrantDetector(objects, this.target),
                 new ConsequenceAnalyzer(
-                        this.target, options, ConsequenceAnalyzer.Origin.of(source, target), inventory::hasNamespace),
+                        source,
+                        this.target,
+                        options,
+                        ConsequenceAnalyzer.Origin.of(source, target),
+                        inventory::hasNamespace),
                 comparisonSanitizer(source, target, options),
                 new DataRules(
                         volumeBackups,
@@ -117,10 +122,14 @@ public final class Planner {
                         transform,
                         this.target,
                         inventory,
-                        ConsequenceAnalyzer.Origin.of(source, target) == ConsequenceAnalyzer.Origin.SAME_CLUSTER),
+                        isSameCluster(source, target)),
                 new HelmConsequences(source, this.target, objects, options, inventory::hasNamespace),
                 new HelmCopies(source, this.target, objects, options),
                 key);
+    }
+
+    private static boolean isSameCluster(ObjectSource source, ObjectSource target) {
+        return ConsequenceAnalyzer.Origin.of(source, target) == ConsequenceAnalyzer.Origin.SAME_CLUSTER;
     }
 
     /** Removes from both sides what one of them never has: a portable dump without node ports does not differ in them. */
@@ -266,8 +275,7 @@ public final class Planner {
         }
         ResourceKind at = written.get();
         LiveIndex live = target.kind(at.groupKind()).isPresent() ? readLive(at) : LiveIndex.empty();
-        // A restore of a few namespaces does not change the definitions that all of them use.
-        boolean onlyMissing = scope.onlyRequired() && isKind(kind, RestoredKinds.CRD);
+        boolean onlyMissing = scope.onlyMissing(kind.groupKind());
         var planner = new KindPlanner(
                 context,
                 at,
@@ -370,6 +378,9 @@ public final class Planner {
         boolean verbatim = options.has(RestoreFlag.VERBATIM);
         findings.systemObjectsNote().ifPresent(notes::add);
         notes.addAll(context.objects().notes().all());
+        if (!verbatim) {
+            notes.addAll(TargetDifferences.notes(context, source, isSameCluster(source, target.source())));
+        }
         long missingOwners = findings.missingOwners();
         if (missingOwners > 0 && !verbatim) {
             notes.add(Reason.of(RestoreMessage.OWNERS_OUTSIDE, Long.toString(missingOwners)));

@@ -18,6 +18,7 @@ import dev.jangada.kube.model.sanitize.SourceOwners;
 import dev.jangada.kube.model.sanitize.VolumeSnapshots;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides which objects of the target are deleted because the source does not have them ({@code --prune}). The source must cover them, and a
@@ -37,6 +38,7 @@ final class PruneRules {
     private final Selection covered;
     private final Sanitizer sanitizer;
     private final Set<String> releaseKinds;
+    private final Predicate<KubeObject> isOfRelease;
 
     /** The namespaces of an excerpt, such as manifests, which says nothing about others. Empty for a source that is complete. */
     private final Optional<Set<String>> namespaces;
@@ -53,6 +55,9 @@ final class PruneRules {
                         && options.namespaceMapping().isEmpty()
                 ? ReleaseScope.kinds(target.source(), options.release())
                 : Set.of();
+        this.isOfRelease = options.has(RestoreFlag.PRUNE) && !options.release().isEmpty()
+                ? ReleaseScope.marks(source, options.release())
+                : _ -> true;
         this.source = source;
         this.covered = source.coverage().selection();
         // Only objects that users have created are pruned. Those of operators are deleted with their owners.
@@ -87,7 +92,7 @@ final class PruneRules {
     /** Whether an object of the target that the source does not have is pruned. */
     boolean prunes(KubeObject live) {
         return options.selection().matches(original(live))
-                && (options.release().isEmpty() || ReleaseScope.isMarked(original(live), options.release()))
+                && isOfRelease.test(original(live))
                 && covered.matches(original(live))
                 && source.isWithinLimits(original(live))
                 && (live.namespace().isEmpty()

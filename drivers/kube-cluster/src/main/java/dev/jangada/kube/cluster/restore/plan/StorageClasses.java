@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.jangada.kube.cluster.restore.source.DefaultMark;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.StorageClassFacts;
@@ -31,7 +32,7 @@ final class StorageClasses {
         String name = object.at("/spec/storageClassName").asText("");
         if (!object.path("spec").has("storageClassName")) {
             return StorageClassFacts.of(live().values().stream()
-                    .filter(StorageClasses::isDefault)
+                    .filter(DefaultMark::isSet)
                     .max(Comparator.comparing(
                             each -> each.at("/metadata/creationTimestamp").asText()))
                     .orElse(MissingNode.getInstance()));
@@ -65,14 +66,6 @@ final class StorageClasses {
         } catch (Problem reportedAsGap) {
             return Optional.empty();
         }
-    }
-
-    private static boolean isDefault(JsonNode storageClass) {
-        return storageClass
-                .at("/metadata/annotations")
-                .path("storageclass.kubernetes.io/is-default-class")
-                .asText()
-                .equals("true");
     }
 
     private synchronized Map<String, JsonNode> live() {

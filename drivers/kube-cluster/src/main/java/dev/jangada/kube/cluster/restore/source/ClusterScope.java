@@ -1,22 +1,26 @@
 package dev.jangada.kube.cluster.restore.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.VolumeSnapshots;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which cluster-scoped objects are restored if only some namespaces are selected: those that the objects in these namespaces need.
- * That is the Namespaces themselves, the PersistentVolumes of their claims, the contents of their VolumeSnapshots, and the definitions and
- * classes that the target lacks. {@code --include-cluster-resources}, or selecting kinds by name, restores all others too. A restore of a
+ * That is the Namespaces themselves, the PersistentVolumes of their claims, the contents of their VolumeSnapshots, and the definitions,
+ * classes and permissions that the target lacks. {@code --include-cluster-resources}, or selecting kinds by name, restores all others too. A restore of a
  * Helm release is limited to the objects of that release, in any scope.
  */
 public final class ClusterScope {
@@ -27,6 +31,8 @@ public final class ClusterScope {
     private final Predicate<ObjectKey> isRestored;
     private final Optional<ReleaseScope> release;
     private final boolean isCopy;
+    private final RestoreOptions options;
+    private @Nullable ClusterPermissions permissions;
 
     /**
      * The scope of one restore.
@@ -35,6 +41,7 @@ public final class ClusterScope {
      */
     ClusterScope(ObjectSource source, RestoreOptions options, Predicate<ObjectKey> isRestored) {
         this.source = source;
+        this.options = options;
         this.selection = options.selection();
         this.onlyRequired = !options.release().isEmpty()
                 || (!selection.namespaces().isEmpty()
@@ -52,6 +59,44 @@ public final class ClusterScope {
         return onlyRequired;
     }
 
+    /** Whether the objects of a kind are only created if they are missing, because other namespaces may use them too. */
+    public boolean onlyMissing(GroupKind kind) {
+        return onlyRequired && (kind.equals(RestoredKinds.CRD) || isPermission(kind));
+    }
+
+    /** A release has its own permissions, which are restored like its other objects. */
+    private boolean isPermission(GroupKind kind) {
+        return release.isEmpty()
+                && (kind.equals(RestoredKinds.CLUSTER_ROLE) || kind.equals(RestoredKinds.CLUSTER_ROLE_BINDING));
+    }
+
+    private synchronized ClusterPermissions permissions() {
+        if (permissions == null) {
+            permissions = new ClusterPermissions(source, options);
+        }
+        return permissions;
+    }
+
+    /** The ClusterRoleBindings of the source that give access to the selected namespaces, with nothing but those subjects. */
+    public List<KubeObject> bindingsOfNamespaces() {
+        if (!onlyMissing(RestoredKinds.CLUSTER_ROLE_BINDING)) {
+            return List.of();
+        }
+        return permissions().bindings().stream()
+                .map(binding -> {
+                    ObjectNode tree = binding.tree();
+                    tree.withArrayProperty("subjects")
+                            .removeIf(subject -> !permissions().isSelected(subject));
+                    return KubeObject.of(tree);
+                })
+                .toList();
+    }
+
+    /** The objects in the manifest of the restored Helm release; none for a copy, which does not get all of them. */
+    public List<ObjectKey> listedByRelease() {
+        return release.filter(_ -> !isCopy).map(ReleaseScope::listed).orElse(List.of());
+    }
+
     /** Whether some objects of a kind may be restored. */
     public boolean mayInclude(ResourceKind kind) {
         if (!onlyRequired || kind.namespaced()) {
@@ -60,6 +105,9 @@ public final class ClusterScope {
         if (kind.groupKind().equals(RestoredKinds.NAMESPACE)) {
             // The namespace of a release is created if it is missing, and is otherwise left alone.
             return release.isEmpty();
+        }
+        if (isPermission(kind.groupKind())) {
+            return permissions().includesAny(kind.groupKind());
         }
         return release.filter(its -> !isCopy && its.has(kind)).isPresent()
                 || kind.groupKind().equals(RestoredKinds.CRD)
@@ -81,7 +129,11 @@ public final class ClusterScope {
         if (kind.groupKind().equals(VolumeSnapshots.CONTENT)) {
             return isOfRestoredSnapshot(object);
         }
-        return kind.groupKind().equals(RestoredKinds.CRD) && definesRestoredKind(object);
+        if (isPermission(kind.groupKind())) {
+            return permissions().includes(object.key());
+        }
+        return kind.groupKind().equals(RestoredKinds.CRD)
+                && (release.filter(its -> its.installs(object)).isPresent() || definesRestoredKind(object));
     }
 
     private boolean isOfRestoredClaim(KubeObject volume) {

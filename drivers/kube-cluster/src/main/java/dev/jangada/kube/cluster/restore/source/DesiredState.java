@@ -48,7 +48,7 @@ public final class DesiredState {
         this(options, sanitizer, converter, transform, Optional.empty());
     }
 
-    /** The same for a planner, which also leaves out finished custom resources and names them in {@link SourceObjects#notes}. */
+    /** The same for a planner, which also leaves out finished custom resources and pending Helm revisions, and names them in {@link SourceObjects#notes}. */
     public DesiredState(RestoreOptions options, SourceObjects objects, Converter converter, Transform transform) {
         this(options, objects.sanitizer(), converter, transform, Optional.of(objects));
     }
@@ -88,8 +88,8 @@ public final class DesiredState {
     }
 
     /**
-     * Converts an object as the consequences of its entry say. They name what the copied record of a Helm release omits, which depends on
-     * the target as it was before the restore.
+     * Converts an object as the consequences of its entry say. They name what the copied record of a Helm release omits, and whether a
+     * class loses its mark as the default. Both depend on the target as it was before the restore.
      */
     public Result of(KubeObject object, ResourceKind kind, List<Consequence> consequences) {
         try {
@@ -99,6 +99,11 @@ public final class DesiredState {
                 when planned.isPresent() && planned.get().isFinishedResource(object) -> {
                     planned.get().notes().onFinished(kept);
                     yield new LeftOut(Sanitizer.Reason.FINISHED_JOB);
+                }
+                case Sanitizer.Kept(KubeObject kept)
+                when planned.isPresent() && planned.get().isOfPendingRevision(object) -> {
+                    planned.get().notes().onPending(kept);
+                    yield new LeftOut(Sanitizer.Reason.TRANSIENT);
                 }
                 case Sanitizer.Kept(KubeObject kept) ->
                     convert(kept, kind)
@@ -124,15 +129,20 @@ public final class DesiredState {
                 .orElseGet(() -> Reason.of(RestoreMessage.VERSION_NOT_SERVED, object.apiVersion())));
     }
 
-    private static KubeObject omit(KubeObject record, List<Consequence> consequences) {
+    private static KubeObject omit(KubeObject object, List<Consequence> consequences) {
+        if (consequences.stream().anyMatch(consequence -> consequence.type() == ConsequenceType.DEFAULT_KEPT)) {
+            ObjectNode tree = object.tree();
+            DefaultMark.remove(tree);
+            return KubeObject.of(tree);
+        }
         Set<ObjectKey> omitted = consequences.stream()
                 .filter(consequence -> consequence.type() == ConsequenceType.HELM_COPY_OMITS)
                 .map(Consequence::object)
                 .collect(Collectors.toSet());
         if (omitted.isEmpty()) {
-            return record;
+            return object;
         }
-        ObjectNode tree = record.tree();
+        ObjectNode tree = object.tree();
         HelmRelease.remove(tree, omitted);
         return KubeObject.of(tree);
     }

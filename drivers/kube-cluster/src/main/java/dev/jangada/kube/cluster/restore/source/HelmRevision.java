@@ -10,6 +10,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.transform.HelmRelease;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,14 +18,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The record of one revision of a Helm release. Helm stores a Secret or ConfigMap for each, and reads the one with the highest number
  * (pkg/storage of Helm).
  *
- * @param release the name of the release, which is in the namespace of the record
+ * @param release the name of the release
+ * @param status Helm's word, such as {@code deployed}
  */
-public record HelmRevision(ObjectKey key, String release, int number, boolean deployed) {
+public record HelmRevision(ObjectKey key, String release, int number, String status) {
     private static final String PREFIX = "sh.helm.release.v1.";
 
     /** The kinds in which Helm stores records. */
@@ -41,7 +44,7 @@ public record HelmRevision(ObjectKey key, String release, int number, boolean de
                         object.key(),
                         labels.path("name").asText(),
                         labels.path("version").asInt(),
-                        labels.path("status").asText().equals("deployed")))
+                        labels.path("status").asText()))
                 : Optional.empty();
     }
 
@@ -60,15 +63,23 @@ public record HelmRevision(ObjectKey key, String release, int number, boolean de
         return revisions;
     }
 
-    /** The record that Helm reads for each release, by {@link #path}. */
-    public static SortedMap<String, HelmRevision> newest(ObjectSource source, List<Glob> namespaces) {
-        var newest = new TreeMap<String, HelmRevision>();
-        KINDS.stream()
+    /** The records of both kinds. */
+    static Stream<HelmRevision> all(ObjectSource source, List<Glob> namespaces) {
+        return KINDS.stream()
                 .flatMap(kind -> source.kinds().find(kind).stream())
                 .filter(kind -> source.coverage().covers(kind.groupKind()))
-                .flatMap(kind -> in(source, kind, namespaces).stream())
+                .flatMap(kind -> in(source, kind, namespaces).stream());
+    }
+
+    /** The newest record of each release, by {@link #path}. One that is {@link #pending} counts only if there is no other. */
+    public static SortedMap<String, HelmRevision> newest(ObjectSource source, List<Glob> namespaces) {
+        var newest = new TreeMap<String, HelmRevision>();
+        all(source, namespaces)
                 .forEach(one -> newest.merge(
-                        one.path(), one, BinaryOperator.maxBy(Comparator.comparingInt(HelmRevision::number))));
+                        one.path(),
+                        one,
+                        BinaryOperator.maxBy(Comparator.comparing((HelmRevision each) -> !each.pending())
+                                .thenComparingInt(HelmRevision::number))));
         return newest;
     }
 
@@ -81,7 +92,24 @@ public record HelmRevision(ObjectKey key, String release, int number, boolean de
                 .filter(path -> path.matches("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*"));
     }
 
-    /** The release, as {@code NAMESPACE/NAME}. */
+    public boolean deployed() {
+        return status.equals("deployed");
+    }
+
+    /** Whether an installation, upgrade or rollback is in progress. Helm starts no other one while such a record is the newest. */
+    boolean pending() {
+        return status.startsWith("pending-");
+    }
+
+    /** The namespace of the release's objects, which need not be that of its records. */
+    String releaseNamespace(ObjectSource source) {
+        return read(source)
+                .map(KubeObject::tree)
+                .flatMap(HelmRelease::namespaceOf)
+                .orElse(key.namespace());
+    }
+
+    /** The release as {@code NAMESPACE/NAME}, with the namespace of its records. */
     public String path() {
         return key.namespace() + "/" + release;
     }

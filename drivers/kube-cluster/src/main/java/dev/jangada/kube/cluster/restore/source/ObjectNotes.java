@@ -112,6 +112,10 @@ public final class ObjectNotes {
         add(RestoreMessage.FINISHED_RESOURCES, original.key().toString());
     }
 
+    void onPending(KubeObject original) {
+        add(RestoreMessage.HELM_PENDING, original.key().toString());
+    }
+
     private synchronized void add(RestoreMessage message, String name) {
         Names names = notes.computeIfAbsent(message, _ -> new Names());
         names.count++;

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,8 +38,10 @@ public final class ReleaseScope {
     private static final int MAX_LISTED = 10;
 
     private final ObjectSource source;
-    private final String release;
+    private final Predicate<KubeObject> isMarked;
+    private final Optional<JsonNode> record;
     private final String namespace;
+    private final Set<String> definitions;
     private final Set<String> kinds;
     private final Set<String> hooks;
     private final List<KubeObject> workloads = new ArrayList<>();
@@ -45,9 +49,11 @@ public final class ReleaseScope {
     /** Reads the newest record and the workloads of the release in the options. */
     ReleaseScope(ObjectSource source, RestoreOptions options) {
         this.source = source;
-        this.release = options.release();
-        this.namespace = release.substring(0, release.indexOf('/'));
-        Optional<JsonNode> record = newestRecord(source, release);
+        String release = options.release();
+        this.record = newestRecord(source, release);
+        this.namespace = namespace(record, release);
+        this.isMarked = marks(record, release);
+        this.definitions = record.map(HelmRelease::definitionsOf).orElse(Set.of());
         this.kinds = found(KIND, record);
         this.hooks = record.map(HelmRelease::hooksOf).orElse(Set.of());
         Selection inNamespaces =
@@ -70,6 +76,10 @@ public final class ReleaseScope {
         return Optional.ofNullable(HelmRevision.newest(source, namespace).get(release))
                 .flatMap(revision -> revision.read(source))
                 .map(KubeObject::tree);
+    }
+
+    private static String namespace(Optional<JsonNode> record, String release) {
+        return record.flatMap(HelmRelease::namespaceOf).orElse(release.substring(0, release.indexOf('/')));
     }
 
     /** The kinds in the newest revision of a release, which is given as {@code NAMESPACE/NAME}. */
@@ -97,6 +107,9 @@ public final class ReleaseScope {
                 .filter(one -> one.release().equals(name) || one.path().equals(name))
                 .toList();
         if (named.isEmpty()) {
+            named = storedElsewhere(source, selection, name);
+        }
+        if (named.isEmpty()) {
             throw new Problem(
                     ExitCode.USAGE,
                     RestoreMessage.NO_SUCH_RELEASE,
@@ -109,16 +122,35 @@ public final class ReleaseScope {
             throw new Problem(ExitCode.USAGE, RestoreMessage.WHICH_RELEASE, name, listed(named));
         }
         HelmRevision revision = named.getFirst();
-        String own = revision.key().namespace();
+        String own = revision.releaseNamespace(source);
         // A copy in another namespace must not overwrite what its original has elsewhere.
+        Stream<String> ofRecords = Stream.of(revision.key().namespace());
         Stream<String> others = options.namespaceMapping().isEmpty()
-                ? found(NAMESPACE, revision.read(source).map(KubeObject::tree)).stream()
-                        .filter(source::mayHaveNamespace)
-                : Stream.empty();
+                ? Stream.concat(
+                        ofRecords,
+                        found(NAMESPACE, revision.read(source).map(KubeObject::tree)).stream()
+                                .filter(source::mayHaveNamespace))
+                : ofRecords.filter(options.namespaceMapping()::containsKey);
         List<Glob> namespaces =
                 Stream.concat(Stream.of(own), others).distinct().map(Glob::of).toList();
         return options.with(selection.withNamespaces(namespaces, selection.exceptNamespaces()))
                 .withRelease(revision.path());
+    }
+
+    /** The releases whose objects are where the user looks, while their records are not. */
+    private static List<HelmRevision> storedElsewhere(ObjectSource source, Selection selection, String name) {
+        try {
+            return HelmRevision.newest(source, List.of()).values().stream()
+                    .filter(one -> one.release().equals(name.substring(name.indexOf('/') + 1)))
+                    .filter(one -> {
+                        String namespace = one.releaseNamespace(source);
+                        return selection.wantsNamespace(namespace)
+                                && (!name.contains("/") || name.startsWith(namespace + "/"));
+                    })
+                    .toList();
+        } catch (Problem onlySomeNamespacesAreReadable) {
+            return List.of();
+        }
     }
 
     private static String listed(Collection<HelmRevision> releases) {
@@ -127,12 +159,28 @@ public final class ReleaseScope {
     }
 
     /** Whether Helm has marked an object as part of a release, or it is one of the records. */
-    public static boolean isMarked(KubeObject object, String release) {
-        return HelmRevision.of(object)
-                .map(HelmRevision::path)
-                .or(() -> HelmRevision.releaseOf(object))
-                .filter(release::equals)
-                .isPresent();
+    public static Predicate<KubeObject> marks(ObjectSource source, String release) {
+        return marks(newestRecord(source, release), release);
+    }
+
+    private static Predicate<KubeObject> marks(Optional<JsonNode> record, String release) {
+        Optional<String> annotated = Optional.of(namespace(record, release) + release.substring(release.indexOf('/')));
+        return object -> HelmRevision.of(object)
+                .map(revision -> revision.path().equals(release))
+                .orElseGet(() -> HelmRevision.releaseOf(object).equals(annotated));
+    }
+
+    /** The objects in the manifest, which a complete release has. Hooks are not among them. */
+    List<ObjectKey> listed() {
+        return record.flatMap(HelmRelease::objectsOf).stream()
+                .flatMap(Set::stream)
+                .filter(key -> !hooks.contains(key.groupKind().kind() + "/" + key.name()))
+                .toList();
+    }
+
+    /** Whether the chart installs a CRD without owning it. */
+    boolean installs(KubeObject definition) {
+        return definitions.contains(definition.name());
     }
 
     /** Whether the chart has objects of a kind. */
@@ -149,7 +197,7 @@ public final class ReleaseScope {
     }
 
     private boolean isMember(KubeObject object, int depth) {
-        if (isMarked(object, release)
+        if (isMarked.test(object)
                 || (object.namespace().equals(namespace) && hooks.contains(object.kind() + "/" + object.name()))) {
             return true;
         }

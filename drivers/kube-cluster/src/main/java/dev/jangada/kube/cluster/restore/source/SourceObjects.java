@@ -34,6 +34,7 @@ public final class SourceObjects {
     private final Sanitizer sanitizer;
     private final ClusterScope clusterScope;
     private final ObjectNotes notes;
+    private final PendingRevisions pending;
     private final Map<String, Boolean> statusSubresources = new ConcurrentHashMap<>();
 
     private final Map<ObjectKey, Boolean> restored = new LinkedHashMap<>(64, 0.75f, true) {
@@ -49,6 +50,7 @@ public final class SourceObjects {
         this.options = options;
         this.clusterScope = new ClusterScope(source, options, this::isRestored);
         this.notes = new ObjectNotes(source, this, options);
+        this.pending = new PendingRevisions(source);
         SanitizeOptions leftOut = options.sanitizeOptions();
         this.sanitizer = new Sanitizer(leftOut, new SourceOwners(source, leftOut, this::isSelected));
     }
@@ -94,7 +96,9 @@ public final class SourceObjects {
             return known;
         }
         boolean answer = get(key).filter(this::isSelected)
-                .filter(object -> sanitizer.apply(object) instanceof Sanitizer.Kept && !isFinishedResource(object))
+                .filter(object -> sanitizer.apply(object) instanceof Sanitizer.Kept
+                        && !isFinishedResource(object)
+                        && !isOfPendingRevision(object))
                 .isPresent();
         synchronized (restored) {
             restored.put(key, answer);
@@ -126,6 +130,11 @@ public final class SourceObjects {
                         .filter(kind -> options.statusKinds().contains(kind.resourceName()))
                         .isEmpty()
                 && hasStatusSubresource(object);
+    }
+
+    /** Whether an object is left out because it belongs to a Helm operation that was in progress. */
+    boolean isOfPendingRevision(KubeObject object) {
+        return !options.has(RestoreFlag.VERBATIM) && pending.includes(object);
     }
 
     /** Whether the status of a custom resource needs a request of its own; true if the source does not have its definition. */

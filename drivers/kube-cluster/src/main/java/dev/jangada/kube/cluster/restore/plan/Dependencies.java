@@ -1,0 +1,67 @@
+package dev.jangada.kube.cluster.restore.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.Selection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+
+/** Collects what the written objects need in the target: other objects, and nodes with certain labels. Thread-safe. */
+final class Dependencies {
+
+    /** Each object in a namespace can cost a request. */
+    private static final int MAX_NAMESPACED_OBJECTS = 2000;
+
+    private static final BinaryOperator<ObjectKey> FIRST = BinaryOperator.minBy(Comparator.naturalOrder());
+
+    private final boolean checksNamespaces;
+    private final Map<ObjectKey, ObjectKey> objects = new ConcurrentHashMap<>();
+    private final Map<JsonNode, ObjectKey> placements = new ConcurrentHashMap<>();
+
+    /** @param covered what the source has */
+    Dependencies(RestoreOptions options, Selection covered) {
+        // A whole cluster brings what its namespaces had.
+        this.checksNamespaces = !options.selection().isAll() || !covered.isAll();
+    }
+
+    /** Adds an object as it will be written. */
+    void add(ObjectKey key, JsonNode object) {
+        for (ObjectKey needed : References.of(key, object)) {
+            if (needed.namespace().isEmpty() || (checksNamespaces && objects.size() < MAX_NAMESPACED_OBJECTS)) {
+                objects.merge(needed, key, FIRST);
+            }
+        }
+        JsonNode pod = References.podSpec(object);
+        // A DaemonSet is meant for whatever nodes match.
+        if (pod.has("containers") && !key.groupKind().kind().equals("DaemonSet")) {
+            ObjectNode placement = Json.object();
+            placement.set("nodeSelector", pod.get("nodeSelector"));
+            placement.set(
+                    "terms",
+                    pod.path("affinity")
+                            .path("nodeAffinity")
+                            .path("requiredDuringSchedulingIgnoredDuringExecution")
+                            .get("nodeSelectorTerms"));
+            if (placement.valueStream().anyMatch(part -> !part.isEmpty())) {
+                placements.merge(placement, key, FIRST);
+            }
+        }
+    }
+
+    /** Each needed object, with the first one that needs it. */
+    SortedMap<ObjectKey, ObjectKey> objects() {
+        return new TreeMap<>(objects);
+    }
+
+    /** The {@code nodeSelector} and the required {@code terms} of Pods, with the first workload that has them. */
+    Map<JsonNode, ObjectKey> placements() {
+        return placements;
+    }
+}
