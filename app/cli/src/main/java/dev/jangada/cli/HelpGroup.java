@@ -9,10 +9,10 @@ enum HelpGroup {
     SOURCE("--from --to --plan-file --save --dry-run --rehearsal"),
     SELECTION(
             "--all-namespaces --namespace --all --workload --release --selector --include-kinds --exclude-kinds --include-names --exclude-names"
-                    + " --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
+                    + " --namespace-selector --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
                     + " --finished-jobs --node-owned"),
     EXISTING("--existing --force-conflicts --prune --prune-definitions --prune-volumes --confirm"),
-    CHANGES("--namespace-mapping --node-mapping --resource-modifiers --stopped --scale-to-zero --suspend-cronjobs"
+    CHANGES("--map --namespace-mapping --node-mapping --resource-modifiers --stopped --scale-to-zero --suspend-cronjobs"
             + " --keep-service-addresses --drop-finalizers --managed-fields --status"),
     VOLUMES("--volumes --no-volumes --wait-for-volumes"),
     /** Everything else. */

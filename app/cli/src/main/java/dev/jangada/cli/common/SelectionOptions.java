@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** The options that select objects of many kinds, for {@code @Mixin}. Values are globs; each option may be repeated or hold commas. */
 public final class SelectionOptions {
 
-    @Option(names = "--namespace-selector", paramLabel = "SELECTOR", descriptionKey = "selection.namespace-selector")
+    @Option(names = "--namespace-selector", paramLabel = "LABELS", descriptionKey = "selection.namespace-selector")
     String namespaceLabels = "";
 
     @Option(
