@@ -49,6 +49,11 @@ public enum Section {
         return Address.of(BACKUPS.path, backup.id().brief(), action);
     }
 
+    /** The page of a namespace. */
+    public static Address namespace(String name) {
+        return Address.of("namespaces", name);
+    }
+
     /** The report of a drill. */
     public static Address drill(EvidenceEntry drill) {
         return Address.of(BACKUPS.path, DRILL_REPORTS, drill.id().brief());

@@ -136,16 +136,17 @@ public final class BackupJobs {
     /**
      * Starts a backup, unless one is running.
      *
+     * @param accepted the subjects of the holds that it ends
      * @throws Problem if the audit log cannot be written
      */
-    public synchronized void start(String user, List<String> tags) {
+    public synchronized void start(String user, List<String> tags, List<String> accepted) {
         if (newest().filter(Activity::isRunning).isPresent()) {
             return;
         }
-        log.add(user, "backup-started", Map.of());
+        log.add(user, "backup-started", accepted.isEmpty() ? Map.of() : Map.of("accept", String.join(",", accepted)));
         var job = new BackupJob(user, data.clock().instant());
         newest = job;
-        runner.start(job, "backup create", () -> run(job, tags), () -> {});
+        runner.start(job, "backup create", () -> run(job, tags, accepted), () -> {});
     }
 
     /** The backup that was started last. */
@@ -153,8 +154,9 @@ public final class BackupJobs {
         return Optional.ofNullable(newest).map(BackupJob::activity);
     }
 
-    private void run(BackupJob job, List<String> tags) {
-        var request = new CreateBackup.Request(CreateBackup.Request.DEFAULT.inputs(), tags, false, false);
+    private void run(BackupJob job, List<String> tags, List<String> accepted) {
+        var request = new CreateBackup.Request(CreateBackup.Request.DEFAULT.inputs(), tags, false, false)
+                .withAccepted(accepted);
         // Not the repository that the pages keep open: its index may list data that was pruned since.
         try (CreateBackup backup = CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), request)) {
             var volumes = new VolumeJob();

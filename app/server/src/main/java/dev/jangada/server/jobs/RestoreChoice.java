@@ -12,6 +12,8 @@ import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.kube.model.transform.MappingType;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.operations.restore.RestoreArguments;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import java.util.EnumSet;
@@ -168,7 +170,10 @@ public record RestoreChoice(
                 mapping(),
                 Map.of(),
                 "",
-                namespace);
+                namespace,
+                "",
+                // The form has no field for mappings, and a copy must not write to the database of its original.
+                mapping().isEmpty() ? Mappings.NONE : new Mappings(Map.of(MappingType.SERVICE, mapping())));
     }
 
     private static Stream<String> words(String text) {

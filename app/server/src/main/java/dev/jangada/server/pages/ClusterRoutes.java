@@ -72,7 +72,8 @@ final class ClusterRoutes {
         var backups = new BackupPages(data, new Verifications(data, jobs, log), new BackupJobs(data, jobs, log), log);
         this.all = List.of(
                 Route.of("", Section.OVERVIEW, new OverviewPage(data)),
-                Route.of("namespaces", Section.OVERVIEW, new NamespacesPage(data)),
+                Route.of("namespaces", Section.OVERVIEW, new NamespacesPage(data))
+                        .withPagesBelow(),
                 Route.of("backups", Section.BACKUPS, backups).withPagesBelow().withForms(backups),
                 Route.of("volumes", Section.VOLUMES, volumes).withForms(volumes),
                 Route.of("drills", Section.DRILLS, drills).withForms(drills),

@@ -67,6 +67,36 @@ class ChangesInBrowserTest {
         }
     }
 
+    @Test
+    void theListOfNamespacesOffersTheMomentBeforeADeletion(@TempDir Path folder) throws Exception {
+        try (ControlPlane cluster = ControlPlane.start()) {
+            SampleCluster sample = SampleCluster.of(folder, cluster.kubeconfig());
+            cluster.kubectl("create", "namespace", "shop").orFail();
+            CreatedBackup backup = sample.backUpWithEtcd(cluster);
+            cluster.kubectl("create", "-n", "shop", "deployment", "newer", "--image=web")
+                    .orFail();
+            cluster.kubectl("delete", "namespace", "shop").orFail();
+            try (Repository repository = sample.repository()) {
+                new SampleChanges(repository, folder.resolve("spool"))
+                        .record(cluster, backup, "/registry/namespaces/shop");
+            }
+            try (PageServer server = PageServer.start(0, sample.served(), (_, link) -> links.add(link));
+                    Chromium browser = Chromium.start(folder.resolve("profile"))) {
+                Tab tab = browser.open();
+                tab.open(links.getLast());
+                tab.await("What is protected");
+                open(tab, server.address() + "/namespaces/shop");
+                assertThat(tab.text()).contains("newer Deployment").containsPattern("--from backup:\\w+@\\d+ -n shop");
+                open(tab, server.address() + "/namespaces");
+                tab.click("Restore it");
+                tab.awaitFinished();
+                assertThat(tab.run("document.querySelector('[name=from]:checked').value")
+                                .asText())
+                        .contains("@");
+            }
+        }
+    }
+
     private static void selectsMoments(Tab tab, PageServer server) throws Exception {
         // With the keyboard: the day of the older incident, and from there the revision that began it.
         tab.run("document.querySelector('.days a:has(.mark.warn)').focus()");

@@ -4,6 +4,7 @@ import static dev.jangada.server.html.Html.*;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.retention.KeepReason;
@@ -28,6 +29,17 @@ public final class BackupLabels {
             case PARTIAL -> Mark.PARTIAL;
             case DAMAGED -> Mark.BAD;
         };
+    }
+
+    /** The result of the last drill of a workload. */
+    public static Html of(WorkloadRecord workload) {
+        Mark mark = switch (workload.state()) {
+            case PASSED -> Mark.OK;
+            case STARTED, RESTORED -> Mark.PARTIAL;
+            case FAILED -> Mark.BAD;
+            case NOT_CHECKED, GONE -> Mark.UNKNOWN;
+        };
+        return mark.with(workload.state().title());
     }
 
     static BackupsMessage word(BackupState state) {

@@ -1,7 +1,9 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.Forms.form;
+import static dev.jangada.server.frame.Forms.hidden;
 import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.breadcrumb;
@@ -21,6 +23,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ClusterData;
@@ -51,7 +54,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts a backup, and shows its progress and result. */
-record CreatePage(ClusterData data, BackupJobs jobs) {
+public record CreatePage(ClusterData data, BackupJobs jobs) {
 
     static final Address ADDRESS = Address.of("backups", BackupPages.CREATE);
 
@@ -59,6 +62,7 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
     private static final String STARTED = "started";
 
     private static final String TAG = "tag";
+    private static final String ACCEPT = "accept";
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
@@ -74,16 +78,29 @@ record CreatePage(ClusterData data, BackupJobs jobs) {
     }
 
     FormAnswer answer(PageContext context, Form form) {
-        if (!context.may(Role.RESTORE)) {
-            return MissingRight.refused(context, Section.BACKUPS, Role.RESTORE);
+        List<String> accepted = Stream.of(form.field(ACCEPT))
+                .filter(subject -> !subject.isEmpty())
+                .toList();
+        // Retention may remove a backup that is no longer held.
+        Role needed = accepted.isEmpty() ? Role.RESTORE : Role.ADMIN;
+        if (!context.may(needed)) {
+            return MissingRight.refused(context, Section.BACKUPS, needed);
         }
         jobs.start(
                 context.user(),
                 Stream.of(form.field(TAG).split(","))
                         .map(String::strip)
                         .filter(tag -> !tag.isEmpty())
-                        .toList());
+                        .toList(),
+                accepted);
         return new FormAnswer.GoTo(ADDRESS.with(STARTED, "1"));
+    }
+
+    /** A button that ends a hold with a new backup, as {@code backup create --accept} does. */
+    public static Html acceptButton(PageContext context, Hold hold, Object label) {
+        return when(
+                context.may(Role.ADMIN),
+                buttonForm(context, ADDRESS, hidden(ACCEPT, hold.subject()), tag("button", label)));
     }
 
     private Page formPage(PageContext context) {

@@ -50,7 +50,11 @@ record DrillPage(ClusterData data) {
         Html headline = switch (drill.verdict()) {
             case PASSED ->
                 Html.all(
-                        Mark.OK.headline(text(BackupsMessage.DRILL_PASSED, asOf)), p(BackupsMessage.DRILL_PASSED_LEAD));
+                        Mark.OK.headline(text(BackupsMessage.DRILL_PASSED, asOf)),
+                        p(
+                                drill.isOfObjects()
+                                        ? BackupsMessage.DRILLS_OF_OBJECTS_LEAD
+                                        : BackupsMessage.DRILL_PASSED_LEAD));
             case FAILED ->
                 Html.all(
                         Mark.BAD.headline(text(BackupsMessage.DRILL_FAILED, asOf)),

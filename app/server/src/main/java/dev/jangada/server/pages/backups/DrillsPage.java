@@ -205,12 +205,6 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                         column(".num.wide", titles.get(3)),
                         column(".num.wide", titles.get(4))),
                 workloads.stream().map(workload -> {
-                    Mark mark = switch (workload.state()) {
-                        case PASSED -> Mark.OK;
-                        case STARTED, RESTORED -> Mark.PARTIAL;
-                        case FAILED -> Mark.BAD;
-                        case NOT_CHECKED, GONE -> Mark.UNKNOWN;
-                    };
                     Optional<WorkloadRecord.Start> start = workload.lastStart();
                     return tr(
                             rowHead(history.drills().stream()
@@ -218,7 +212,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                                     .findFirst()
                                     .map(drill -> link(Section.drill(drill), workload.name()))
                                     .orElseGet(() -> Html.all(workload.name()))),
-                            td(mark.with(workload.state().title())),
+                            td(BackupLabels.of(workload)),
                             td(start.map(known -> format.dayAndTime(known.time()))),
                             tag("td.num.wide", workload.restore().map(format::took)),
                             tag(

@@ -20,8 +20,6 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.backup.holds.Hold;
-import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.browse.BackupState;
 import dev.jangada.operations.browse.VolumeInventory;
 import dev.jangada.server.data.BackupList;
@@ -60,22 +58,19 @@ public record NamespacesPage(ClusterData data) implements PageHandler {
                 .filter(one -> list.latest().filter(one.backup()::equals).isPresent())
                 .findFirst();
         boolean isKnown = inventory.clusterUnknown().isEmpty();
-        List<NamespaceProtection> namespaces;
-        try (ObjectSource live = isKnown ? data.openCluster() : null;
-                ObjectSource stored =
-                        newest.map(one -> data.browse().objects(one.backup())).orElse(null)) {
-            namespaces = NamespaceProtection.of(
-                    Optional.ofNullable(live), Optional.ofNullable(stored), inventory, list.holds());
+        List<NamespaceProtection> namespaces = NamespaceProtection.of(data, list, inventory);
+        List<String> path = context.request().path();
+        if (path.size() > 1) {
+            return namespaces.stream()
+                    .filter(one -> path.size() == 2 && one.name().equals(path.getLast()))
+                    .findFirst()
+                    .map(one -> new NamespacePage(data, context, one, isKnown, isDoubtful(format, newest)).page());
         }
         long good = namespaces.stream().filter(NamespaceProtection::isProtected).count();
         long total = namespaces.stream()
                 .filter(one -> one.objects() != NamespaceProtection.State.DELETED)
                 .count();
-        boolean isDoubtful = newest.filter(one -> one.state() != BackupState.DAMAGED
-                        && one.failedDrill().isEmpty()
-                        && !data.maxAge().isExceeded(one.backup().time(), format.now()))
-                .isEmpty();
-        Mark mark = good < total || isDoubtful ? Mark.WARN : isKnown ? Mark.OK : Mark.UNKNOWN;
+        Mark mark = good < total || isDoubtful(format, newest) ? Mark.WARN : isKnown ? Mark.OK : Mark.UNKNOWN;
         return Optional.of(Page.of(
                 OverviewMessage.BY_NAMESPACE,
                 Section.OVERVIEW,
@@ -101,34 +96,39 @@ public record NamespacesPage(ClusterData data) implements PageHandler {
                                 each(
                                         namespaces,
                                         one -> tr(
-                                                rowHead(one.name()),
-                                                td(objects(context, one, newest)),
+                                                rowHead(
+                                                        context.may(Role.VIEW)
+                                                                ? link(Section.namespace(one.name()), one.name())
+                                                                : one.name()),
+                                                td(objects(context, one)),
                                                 tag("td.whole", volumes(one))))))));
     }
 
-    private static Html objects(PageContext context, NamespaceProtection namespace, Optional<ListedBackup> newest) {
-        Html state = switch (namespace.objects()) {
-            case BACKED_UP -> Mark.OK.with(OverviewMessage.NAMESPACE_BACKED_UP);
-            case NOT_BACKED_UP -> Mark.NONE.with(OverviewMessage.NAMESPACE_NOT_BACKED_UP);
-            case EXCLUDED -> Mark.GONE.with(OverviewMessage.NAMESPACE_EXCLUDED);
-            case DELETED -> Mark.GONE.with(OverviewMessage.NAMESPACE_DELETED);
-        };
-        Optional<String> source = namespace
-                .deletion()
-                .flatMap(Hold::copy)
-                .map(Hold.Copy::source)
-                .or(() -> newest.map(one -> one.backup().sourceName()))
-                .filter(_ -> namespace.objects() == NamespaceProtection.State.DELETED && context.may(Role.VIEW));
+    private boolean isDoubtful(LocaleFormat format, Optional<ListedBackup> newest) {
+        return newest.filter(one -> one.state() != BackupState.DAMAGED
+                        && one.failedDrill().isEmpty()
+                        && !data.maxAge().isExceeded(one.backup().time(), format.now()))
+                .isEmpty();
+    }
+
+    private static Html objects(PageContext context, NamespaceProtection namespace) {
         return Html.all(
-                state,
-                source.map(from -> Html.all(
-                        " ",
-                        link(
-                                Section.RESTORE.address().with("from", from).with("namespace", namespace.name()),
-                                OverviewMessage.NAMESPACE_RESTORE))));
+                NamespacePage.state(namespace.objects()),
+                namespace
+                        .newest()
+                        .filter(_ -> namespace.objects() == NamespaceProtection.State.DELETED && context.may(Role.VIEW))
+                        .map(state -> Html.all(
+                                " ",
+                                link(NamespacePage.restore(namespace, state), OverviewMessage.NAMESPACE_RESTORE))));
     }
 
     private static Html volumes(NamespaceProtection namespace) {
+        if (namespace.objects() == NamespaceProtection.State.DELETED) {
+            long stored = namespace.volumes().stream()
+                    .filter(volume -> !volume.copies().isEmpty())
+                    .count();
+            return tag("span.quiet", text(OverviewMessage.VOLUMES_OF_DELETED, stored));
+        }
         List<VolumeInventory.Volume> all = namespace.existingVolumes();
         if (all.isEmpty()) {
             return tag("span.quiet.wide", OverviewMessage.NO_VOLUMES);

@@ -424,14 +424,14 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         Html rows = each(
                 begun,
                 restore -> row(format, restore, undone.contains(restore.folder().id())));
-        return when(!begun.isEmpty(), sheet("earlier", RestorePageMessage.EARLIER, table(header, rows)));
+        return when(!begun.isEmpty(), sheet("earlier", RestorePageMessage.EARLIER, table(".stacked", header, rows)));
     }
 
     private Html row(LocaleFormat format, RestoreSummary restore, boolean isUndone) {
         Address page = RestoreAddress.of(restore.folder().id());
         Html began = format.time(restore.began().orElseThrow());
         return tr(
-                rowHead(link(page, began)),
+                rowHead(tag("span.whole", link(page, began))),
                 td(what(format, restore.plan().header())),
                 td(isUndone ? Mark.BACK.with(RestorePageMessage.UNDONE) : result(restore)));
     }

@@ -8,11 +8,11 @@ import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.html.Html;
 
 /** The marks and words of the states of a volume. */
-final class VolumeLabels {
+public final class VolumeLabels {
 
     private VolumeLabels() {}
 
-    static Mark mark(VolumeInventory.State state) {
+    public static Mark mark(VolumeInventory.State state) {
         return switch (state) {
             case LOST, FAILED -> Mark.BAD;
             case NO_BACKUP -> Mark.NONE;
@@ -23,7 +23,7 @@ final class VolumeLabels {
     }
 
     /** The state of a volume, and below it the reason. */
-    static Html of(PageContext context, VolumeInventory.Volume volume) {
+    public static Html of(PageContext context, VolumeInventory.Volume volume) {
         VolumesPageMessage word = switch (volume.state()) {
             case LOST -> VolumesPageMessage.STATE_LOST;
             case FAILED -> VolumesPageMessage.STATE_FAILED;
