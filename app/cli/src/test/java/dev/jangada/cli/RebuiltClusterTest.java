@@ -135,10 +135,13 @@ final class RebuiltClusterTest {
         lab.kubectl("delete", "pvc/" + Postgres.CLAIM, "pod/" + Postgres.POD, "-n", "early");
         lab.awaitReady("early", Postgres.POD);
         var _ = fresh.run("jangada setup --new-cluster --no-schedule --yes" + kubeconfig);
-        assertThat(fresh.run("jangada status --timeout 120s").stdout())
+        String status = fresh.run("jangada status --timeout 120s").stdout();
+        // The table of holds has all three, because the copy before any new PVC is kept for a month.
+        assertThat(status.lines().filter(line -> line.startsWith("* ") || line.contains("lacks its earlier files")))
                 .as("only the database that has started empty has lost its data")
-                .contains("early/data-db-0")
-                .doesNotContain("site/files", "shop/data-db-0");
+                .hasSize(2)
+                .allMatch(line -> line.contains("early/data-db-0"));
+        assertThat(status).contains("2 of 3 PVCs protected");
     }
 
     /** The class local-path waits for the first consumer. */
