@@ -115,6 +115,21 @@ class FieldMappingTest {
         assertThat(mapped(Made.yaml(whole, "old"), "storage-class:old=new")).isEqualTo(Made.yaml(whole, "new"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{apiVersion: v1, kind: PersistentVolume, spec: {rbd: {monitors: [a], image: pool/disk}}",
+                "{apiVersion: v1, kind: PersistentVolume, spec: {csi: {driver: example.org, volumeAttributes: {imageName: pool/disk}}}",
+                "{apiVersion: v1, kind: Pod, spec: {tolerations: [{key: example.org/gpu}]}",
+                "{apiVersion: example.org/v1, kind: Machine, spec: {image: debian}"
+            })
+    void whatOnlyLooksLikeAnImageOrAHostStays(String object) {
+        String whole = object + ", metadata: {name: a, finalizers: [example.org/keep]}}";
+
+        assertThat(mapped(Made.yaml(whole), "image:docker.io=mirror.test", "host:example.org=example.net"))
+                .isEqualTo(Made.yaml(whole));
+    }
+
     @Test
     void aMappingWithoutEffectIsReported() {
         var mapping = new FieldMapping(Mappings.parse(List.of("ingress-class:ngnix=traefik")), source, Selection.ALL);

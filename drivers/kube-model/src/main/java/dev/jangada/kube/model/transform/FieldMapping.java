@@ -39,6 +39,9 @@ public final class FieldMapping implements Transform {
 
     private static final Set<String> IMAGE_FIELDS = Set.of("image", "imageName", "dockerImage");
 
+    /** The "image" of these volumes is a disk. */
+    private static final Set<String> VOLUME_SOURCES = Set.of("rbd", "csi", "flexVolume");
+
     /** Maps whose keys the user chooses. */
     private static final Set<String> FREE_FORM =
             Set.of("data", "stringData", "labels", "matchLabels", "selector", "nodeSelector", "parameters");
@@ -92,6 +95,9 @@ public final class FieldMapping implements Transform {
             value.forEach(item -> replaceFields(name, item));
             return;
         }
+        if (VOLUME_SOURCES.contains(name) && map.has(name.equals("rbd") ? "monitors" : "driver")) {
+            return;
+        }
         if (name.matches("(?i).*image") && map.path("repository").isTextual()) {
             images.replaceParts(map);
         }
@@ -110,7 +116,9 @@ public final class FieldMapping implements Transform {
 
     private UnaryOperator<String> mappingOf(String parent, String field) {
         if (IMAGE_FIELDS.contains(field) || (parent.equals("image") && field.equals("reference"))) {
-            return images::replace;
+            // Outside a container, a single word could be anything.
+            boolean isContainer = parent.matches("(?i).*containers?");
+            return image -> isContainer || image.matches(".*[/:@].*") ? images.replace(image) : image;
         }
         MappingType type = parent.equals("ingress") && field.equals("className")
                 ? MappingType.INGRESS_CLASS

@@ -19,8 +19,20 @@ final class TextFields {
     private static final Pattern OBJECT_NAME = Pattern.compile(
             "(?i)(?!.*(host|common|external|server)-?name$).*(name|secret|image|repository|registry|group|apiVersion|class)");
 
-    private static final Set<String> WITHOUT_ADDRESSES =
-            Set.of("labels", "matchLabels", "matchExpressions", "selector", "nodeSelector", "volumes", "volumeMounts");
+    private static final Set<String> WITHOUT_ADDRESSES = Set.of(
+            "labels",
+            "matchLabels",
+            "matchExpressions",
+            "selector",
+            "nodeSelector",
+            "affinity",
+            "tolerations",
+            "topologySpreadConstraints",
+            "readinessGates",
+            "valueFrom",
+            "volumes",
+            "volumeMounts",
+            "volumeClaimTemplates");
 
     /** Sees a text, and returns what replaces it. */
     @FunctionalInterface
