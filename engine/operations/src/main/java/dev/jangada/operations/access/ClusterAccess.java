@@ -51,11 +51,18 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
 
     /** The kubeconfig of the settings may be a copy from before the user had the other cluster. */
     private KubeconfigContext withNamedContext(KubeconfigContext own) {
+        if (own.context().equals(user.settings().get().cluster().context())) {
+            return own;
+        }
         return Stream.of(own.kubeconfig(), Optional.<Path>empty(), Optional.of(usualKubeconfig()))
                 .map(file -> new KubeconfigContext(file, own.context(), own.sourceName()))
                 .filter(ClusterAccess::hasContext)
                 .findFirst()
-                .orElse(own);
+                .orElseThrow(() -> new Problem(
+                        ExitCode.FAILED,
+                        AccessMessage.NO_SUCH_CONTEXT,
+                        own.context().orElseThrow(),
+                        own.kubeconfig().orElseThrow()));
     }
 
     private static boolean hasContext(KubeconfigContext access) {
