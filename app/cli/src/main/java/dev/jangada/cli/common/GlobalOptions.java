@@ -257,9 +257,9 @@ public final class GlobalOptions {
         return Optional.ofNullable(memberName);
     }
 
-    /** Whether the only cluster that the user has set up is selected, without having been named. */
-    public boolean isClusterImplied() {
-        return memberName != null && List.of().equals(userFleetOptions);
+    /** Whether the user has named neither settings nor a cluster that has some. */
+    public boolean namesNoSettings() {
+        return config == null && (fleet == null || List.of().equals(userFleetOptions));
     }
 
     /** Takes the value of {@code --cluster} for a command line with {@code --fleet}. */

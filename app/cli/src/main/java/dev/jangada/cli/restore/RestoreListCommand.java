@@ -69,12 +69,11 @@ final class RestoreListCommand implements Callable<Integer> {
         return (all ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
 
-    /** A user who has named no cluster also sees the restores that were made without its settings. */
+    /** A user who has named no cluster sees the restores of all. */
     private List<Restores> listed() {
-        Restores own = RestoreRun.restores(jangada);
-        return jangada.globals().isClusterImplied()
-                ? List.of(own, new UserFleet(jangada.folders()).otherRestores())
-                : List.of(own);
+        return jangada.globals().namesNoSettings()
+                ? new UserFleet(jangada.folders()).allRestores()
+                : List.of(RestoreRun.restores(jangada));
     }
 
     /**

@@ -158,6 +158,16 @@ public record UserFleet(UserFolders folders) {
         return matching(member -> new Restores(member.stateFolder(folders)).has(id));
     }
 
+    /** The restores of each cluster, and the {@link #otherRestores}. */
+    public List<Restores> allRestores() {
+        return Stream.concat(
+                        names().stream()
+                                .map(name -> new Restores(
+                                        Fleet.in(directory()).planned(name).stateFolder(folders))),
+                        Stream.of(otherRestores()))
+                .toList();
+    }
+
     /** The restores that were planned without the settings of a fleet, for example with {@code --context}. */
     public Restores otherRestores() {
         return new Restores(folders.state().resolve("jangada"));
