@@ -49,12 +49,13 @@ class OtherClusterTest {
               template:
                 metadata: {labels: {app: db}}
                 spec:
-                  nodeSelector: {disk: old}
+                  nodeSelector: {{ toJson .Values.nodeSelector }}
                   runtimeClassName: sandbox
                   containers:
                   - name: db
                     image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:17
                     env: [{name: URL, value: "https://{{ .Values.host }}"}]
+                    envFrom: [{secretRef: {name: issued}}]
               volumeClaimTemplates: [{metadata: {name: data}, %1$s}]
             ---
             apiVersion: v1
@@ -64,13 +65,13 @@ class OtherClusterTest {
             ---
             apiVersion: networking.k8s.io/v1
             kind: Ingress
-            metadata: {name: web, annotations: {cert-manager.io/issuer: letsencrypt}}
-            spec: {ingressClassName: {{ .Values.ingress.className }}, rules: [{host: {{ .Values.host }}}]}
+            metadata: {name: web, annotations: {cert-manager.io/issuer: letsencrypt, example.com/auth-secret: shop/login}}
+            spec: {ingressClassName: {{ .Values.ingress.className }}, rules: [{host: {{ .Values.host }}}], tls: [{secretName: issued}]}
             ---
             apiVersion: v1
             kind: Service
             metadata: {name: db}
-            spec: {clusterIP: None}
+            spec: {type: NodePort, ports: [{port: 5432, nodePort: 30432}]}
             ---
             apiVersion: v1
             kind: Secret
@@ -94,6 +95,7 @@ class OtherClusterTest {
         Files.writeString(
                 Files.createDirectories(home.resolve("chart/templates")).resolve("all.yaml"), CHART);
         Files.writeString(home.resolve("chart/Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(home.resolve("chart/values.yaml"), "nodeSelector: {disk: old, kubernetes.io/hostname: old}");
         helm(
                 old,
                 "install --create-namespace --set storageClass=old-disks,ingress.className=old-proxy,host=www.example.org"
@@ -123,7 +125,9 @@ class OtherClusterTest {
                             "it has new instead of old",
                             "Issuer.cert-manager.io shop/letsencrypt (Ingress.networking.k8s.io shop/web)",
                             "The nodes have: disk=new",
-                            "gave them: shared.");
+                            "gave them: shared.")
+                    .doesNotContain("Secret shop/issued");
+            assertThat(run(move.replace("live:target", "live:new")).err()).contains("rename-context");
             String proposed = Pattern.compile("--map\\s+(\\S+-class:\\S+)")
                     .matcher(plan)
                     .results()
@@ -134,19 +138,19 @@ class OtherClusterTest {
                     .containsIgnoringWhitespaces("typo, which the target lacks", "storage-class:old-disks=new-disks");
 
             must(move + " --map " + proposed
-                    + " --map host:example.org=example.net,image:docker.io/bitnami=mirror.test/old");
+                    + " --map node:old=new,host:example.org=example.net,image:docker.io/bitnami=mirror.test/old");
 
             String fields =
-                    "get sts/db pvc/files ingress/web -n shop -o=jsonpath={..storageClassName},{..ingressClassName},{..host},{..image},{..value}";
+                    "get sts/db pvc/files ingress/web -n shop -o=jsonpath={..storageClassName},{..ingressClassName},{..host},{..image},{..value},{..nodeSelector.*}";
             String expected =
-                    "new-disks new-disks,new-proxy,www.example.net,mirror.test/old/postgresql:17,https://www.example.net";
+                    "new-disks new-disks,new-proxy,www.example.net,mirror.test/old/postgresql:17,https://www.example.net,old new";
             assertThat(kubectl(target, fields)).isEqualTo(expected);
             assertThat(kubectl(target, "get storageclasses,ingressclasses -o=name"))
                     .doesNotContain("old");
             assertThat(kubectl(target, "get clusterrolebindings,clusterroles -o=name"))
                     .contains("/own\n", "/nodes\n")
                     .doesNotContain("/shared\n");
-            for (String command : List.of("upgrade", "rollback")) {
+            for (String command : List.of("upgrade --reuse-values", "rollback")) {
                 helm(target, command);
                 assertThat(kubectl(target, fields)).as(command).isEqualTo(expected);
             }
@@ -176,7 +180,12 @@ class OtherClusterTest {
                 .doesNotContain("hidden");
 
         copy += " --map service:shop=staging,host:example.org=staging.example.org";
-        assertThat(must(copy)).doesNotContain("originals");
+        assertThat(must(copy))
+                .containsIgnoringWhitespaces(
+                        "staging/web (metadata.annotations.example.com/auth-secret)",
+                        "replaced in these fields",
+                        "Secret staging/login (data.url)")
+                .doesNotContain("seem to name Services", "same host names");
         assertThat(kubectl(old, "get secret/login -n staging -o=go-template={{.data.url|base64decode}}"))
                 .isEqualTo("postgres://app:hidden@db.staging/app");
 
@@ -186,6 +195,7 @@ class OtherClusterTest {
         assertThat(kubectl(old, "get sts/db pvc/files -n staging -o=jsonpath={..value},{..volumeName}"))
                 .isEqualTo("https://www.staging.example.org,provisioned");
 
+        helm(old, "rollback -n staging --force-conflicts", "1");
         helm(old, "uninstall -n staging");
         assertThat(must("diff backup:latest live --exclude-namespaces staging")).contains("No differences");
     }
@@ -200,6 +210,7 @@ class OtherClusterTest {
                     must(stop + (withSettings ? "" : kubeconfig)).replaceFirst("(?s).*restore start (\\S+).*", "$1");
             assertThat(kubectl(old, replicas)).isEqualTo("0");
             assertThat(must("restore list")).contains(id);
+            assertThat(must("restore list" + kubeconfig)).contains(id);
 
             must("restore start --yes " + id + kubeconfig);
 
@@ -234,7 +245,7 @@ class OtherClusterTest {
         return cluster.kubectl(line.split(" ", -1)).orFail();
     }
 
-    private void helm(ControlPlane cluster, String line) {
+    private void helm(ControlPlane cluster, String line, String... last) {
         Stream<String> program = Stream.of(
                 "env",
                 "HOME=" + home,
@@ -243,7 +254,8 @@ class OtherClusterTest {
                 "-n=shop");
         String arguments = line + " shop" + (line.matches("(install|upgrade).*") ? " " + home.resolve("chart") : "");
         CommandResult.of(
-                        Stream.concat(program, Stream.of(arguments.split(" ", -1)))
+                        Stream.of(program, Stream.of(arguments.split(" ", -1)), Stream.of(last))
+                                .flatMap(words -> words)
                                 .toList(),
                         new byte[0])
                 .orFail();

@@ -36,7 +36,7 @@ class WeekInBrowserTest {
             {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {clusterIP: None}}
             ---
             {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
-             template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web, env: [{name: DB, value: db.shop}]}],
+             template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web, env: [{name: DB_HOST, value: db.shop}]}],
               volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}]}}}}
             """;
 

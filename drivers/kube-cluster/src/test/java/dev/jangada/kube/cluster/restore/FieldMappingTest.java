@@ -42,7 +42,11 @@ class FieldMappingTest {
     @CsvSource(delimiter = '|', textBlock = """
             postgres://app:secret@db.shop.svc.cluster.local:5432/shop | postgres://app:secret@db.test.svc.cluster.local:5432/shop
             amqp://guest@db.shop/shop                                 | amqp://guest@db.test/shop
-            db-0.db.shop,$(POD).db.shop.svc.                          | db-0.db.test,$(POD).db.test.svc.
+            db-0.db.shop:5432,$(POD).db.shop.svc.                     | db-0.db.test:5432,$(POD).db.test.svc.
+            host = "db.shop", DB.SHOP.SVC                             | host = "db.test", db.test.svc
+            db.shop password=db.shop /etc/db.shop                     |
+            /var/www/www.example.org example.org/team=a               |
+            s3://example.org/uploads                                  |
             search shop.svc.cluster.local                             | search test.svc.cluster.local
             https://WWW.example.org/shop                              | https://www.example.net/shop
             domain=.example.org                                       | domain=.example.net
@@ -68,10 +72,10 @@ class FieldMappingTest {
     @Test
     void ofASecretOnlyTextChanges() {
         String secret = "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {text: %s, binary: %s}}";
-        String binary = encoded("\0\7db.shop");
+        String binary = encoded("\0\7db.shop:5432");
 
-        assertThat(mapped(Made.yaml(secret, encoded("db.shop"), binary), "service:shop=test"))
-                .isEqualTo(Made.yaml(secret, encoded("db.test"), binary));
+        assertThat(mapped(Made.yaml(secret, encoded("db.shop:5432"), binary), "service:shop=test"))
+                .isEqualTo(Made.yaml(secret, encoded("db.test:5432"), binary));
     }
 
     private static String encoded(String text) {
@@ -128,6 +132,18 @@ class FieldMappingTest {
 
         assertThat(mapped(Made.yaml(whole), "image:docker.io=mirror.test", "host:example.org=example.net"))
                 .isEqualTo(Made.yaml(whole));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            priority-class:old=new | {apiVersion: v1, kind: ResourceQuota, spec: {scopeSelector: {matchExpressions: [{values: [%s]}]}}
+            ingress-class:old=new  | {apiVersion: cert-manager.io/v1, kind: Issuer, spec: {solvers: [{http01: {ingress: {class: %s}}}]}
+            host:old.org=new.org   | {apiVersion: cert-manager.io/v1, kind: Issuer, spec: {solvers: [{selector: {dnsZones: [%s.org]}}]}
+            """)
+    void otherPlaces(String mapping, String object) {
+        String whole = object + ", metadata: {name: a}}";
+
+        assertThat(mapped(Made.yaml(whole, "old"), mapping)).isEqualTo(Made.yaml(whole, "new"));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.jangada.kube.model.transform;
 
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,17 +16,43 @@ final class DnsNames {
 
     private DnsNames() {}
 
-    /** Replaces the names that have a dot, except in email addresses. */
-    static String replace(String text, UnaryOperator<String> by) {
+    /** A name, with the text around it. */
+    record Found(String name, String text, int start) {
+
+        boolean isInUrl() {
+            return text.startsWith("//", start - 2) || text.startsWith("@", start - 1);
+        }
+
+        boolean hasPort() {
+            int end = start + name.length();
+            return text.startsWith(":", end) && end + 1 < text.length() && Character.isDigit(text.charAt(end + 1));
+        }
+
+        /** Whether it begins a label key, an API version or an image. */
+        boolean isPrefix() {
+            return !isInUrl() && text.startsWith("/", start + name.length());
+        }
+
+        /** Enough of the text before it to see a key or a scheme. */
+        String before() {
+            return text.substring(Math.max(0, start - MAX_MAILBOX_LENGTH), start);
+        }
+    }
+
+    /** Replaces the names that have a dot, except in paths and email addresses. */
+    static String replace(String text, Function<Found, String> by) {
         if (text.indexOf('.') < 0) {
             return text;
         }
         return WORD.matcher(text).replaceAll(match -> {
             String word = match.group();
-            String name = word.endsWith(".") ? word.substring(0, word.length() - 1) : word;
-            return name.indexOf('.') < 0 || isOfEmail(text, match.start())
+            var found =
+                    new Found(word.endsWith(".") ? word.substring(0, word.length() - 1) : word, text, match.start());
+            boolean isInPath = text.startsWith("/", found.start() - 1) && !found.isInUrl();
+            return found.name().indexOf('.') < 0 || isInPath || isOfEmail(text, found.start())
                     ? "$0"
-                    : Matcher.quoteReplacement(by.apply(name) + word.substring(name.length()));
+                    : Matcher.quoteReplacement(
+                            by.apply(found) + word.substring(found.name().length()));
         });
     }
 

@@ -74,7 +74,7 @@ public final class FieldMapping implements Transform {
         apply(original.groupKind(), tree);
         HelmRelease.edit(tree, this::apply, values -> {
             replaceFields("", values);
-            var _ = TextFields.edit(values, "", (_, text) -> services.replace(hosts.replace(text, false)));
+            var _ = TextFields.edit(values, "", (path, text) -> services.replace(path, hosts.replace(text, false)));
         });
     }
 
@@ -84,9 +84,15 @@ public final class FieldMapping implements Transform {
         }
         if (kind.equals(TransformedKinds.RESOURCE_QUOTA)) {
             FieldPaths.maps(tree, "spec hard", this::replaceQuotas);
+            FieldPaths.replace(
+                    tree,
+                    "spec scopeSelector matchExpressions * values *",
+                    name -> map(MappingType.PRIORITY_CLASS, name));
         }
         TextFields.edit(
-                kind, tree, (path, text) -> services.replace(hosts.replace(text, HostNames.isServed(kind, path))));
+                kind,
+                tree,
+                (path, text) -> services.replace(path, hosts.replace(text, HostNames.isServed(kind, path))));
     }
 
     /** @param name the field that has the value, or the list in which it is */
@@ -120,7 +126,7 @@ public final class FieldMapping implements Transform {
             boolean isContainer = parent.matches("(?i).*containers?");
             return image -> isContainer || image.matches(".*[/:@].*") ? images.replace(image) : image;
         }
-        MappingType type = parent.equals("ingress") && field.equals("className")
+        MappingType type = parent.equals("ingress") && field.matches("class(Name)?")
                 ? MappingType.INGRESS_CLASS
                 : CLASS_FIELDS.get(field);
         return type == null ? UnaryOperator.identity() : name -> map(type, name);

@@ -126,18 +126,27 @@ public final class HelmRelease {
     /** Replaces the names of namespaces, if the object is a record. A rollback writes its objects, so their references change too. */
     static void replace(ObjectNode record, UnaryOperator<String> map) {
         change(record, content -> {
+            String original = content.path("namespace").asText();
             FieldPaths.replace(content, "namespace", map);
             editObjects(content, (kind, each) -> {
+                String namespace = each.at("/metadata/namespace").asText(original);
+                if (kind.equals(TransformedKinds.SERVICE)
+                        && !map.apply(namespace).equals(namespace)) {
+                    // The original may have them. Without them, a rollback keeps the ports that the Service has.
+                    FieldPaths.maps(each, "spec", spec -> spec.remove("healthCheckNodePort"));
+                    FieldPaths.maps(each, "spec ports *", port -> port.remove("nodePort"));
+                }
                 NamespaceReferences.replace(kind, each, map);
                 return true;
             });
         });
     }
 
-    /** Changes the objects in a record, and the values that the user gave, which the next upgrade may reuse. */
+    /** Changes the objects in a record, and the values of the user and of the chart, which the next upgrade may reuse. */
     static void edit(ObjectNode record, BiConsumer<GroupKind, ObjectNode> objects, Consumer<JsonNode> values) {
         change(record, content -> {
             values.accept(content.path("config"));
+            values.accept(content.at("/chart/values"));
             editObjects(content, (kind, each) -> {
                 objects.accept(kind, each);
                 return true;

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Replaces host names and their suffixes. A domain also has servers outside the cluster, such as a mail server. So applications get a new
@@ -24,7 +25,11 @@ final class HostNames {
             "projectcontour.io",
             "route.openshift.io");
     private static final GroupKind CERTIFICATE = new GroupKind("cert-manager.io", "Certificate");
-    private static final String EXTERNAL_DNS = "metadata.annotations.external-dns.alpha.kubernetes.io/hostname";
+    private static final Pattern HOST_ANNOTATIONS =
+            Pattern.compile("metadata[.]annotations[.](external-dns.alpha.kubernetes.io/hostname|.*/server-alias)");
+
+    /** Buckets and trust domains are often called after a domain, and keep their names. */
+    private static final Pattern SCHEME_WITHOUT_HOST = Pattern.compile("\\b(s3|gs|spiffe)://$");
 
     private final NameMapping suffixes;
     private final Set<String> served = new HashSet<>();
@@ -48,9 +53,9 @@ final class HostNames {
                 });
     }
 
-    private String serve(String name) {
-        served.add(name.toLowerCase(Locale.ROOT));
-        return name;
+    private String serve(DnsNames.Found found) {
+        served.add(found.name().toLowerCase(Locale.ROOT));
+        return found.name();
     }
 
     NameMapping mapping() {
@@ -66,19 +71,24 @@ final class HostNames {
 
     /** Whether a field has names under which the object is reached. */
     static boolean isServed(GroupKind kind, String path) {
-        return (isRoute(kind) && path.startsWith("spec.")) || path.equals(EXTERNAL_DNS);
+        return (isRoute(kind) && path.startsWith("spec."))
+                || HOST_ANNOTATIONS.matcher(path).matches();
     }
 
     /** @param isServed whether every name below a suffix is replaced */
     String replace(String text, boolean isServed) {
         return suffixes.names().isEmpty()
                 ? text
-                : DnsNames.replace(text, written -> {
-                    String name = written.toLowerCase(Locale.ROOT);
+                : DnsNames.replace(text, found -> {
+                    String name = found.name().toLowerCase(Locale.ROOT);
                     return suffixOf(name)
                             .filter(_ -> isServed || served.contains(name))
+                            .filter(suffix -> !(found.isPrefix() && name.equals(suffix))
+                                    && !SCHEME_WITHOUT_HOST
+                                            .matcher(found.before())
+                                            .find())
                             .map(suffix -> name.substring(0, name.length() - suffix.length()) + suffixes.map(suffix))
-                            .orElse(written);
+                            .orElse(found.name());
                 });
     }
 

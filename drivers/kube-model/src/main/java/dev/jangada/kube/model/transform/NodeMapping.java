@@ -1,5 +1,6 @@
 package dev.jangada.kube.model.transform;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindCatalog;
@@ -80,9 +81,23 @@ public final class NodeMapping implements Transform {
         if (isEmpty()) {
             return;
         }
-        GroupKind kind = original.groupKind();
+        apply(original.groupKind(), tree);
+        HelmRelease.edit(tree, this::apply, this::anyPods);
+    }
+
+    /** Custom resources and the values of charts have the fields of a Pod at any depth. */
+    private void anyPods(JsonNode value) {
+        if (value instanceof ObjectNode map) {
+            pods(map);
+        }
+        value.forEach(this::anyPods);
+    }
+
+    private void apply(GroupKind kind, ObjectNode tree) {
         if (TransformedKinds.POD_SPECS.containsKey(kind)) {
             FieldPaths.maps(tree, TransformedKinds.POD_SPECS.get(kind), this::pods);
+        } else if (TransformedKinds.isCustom(kind)) {
+            anyPods(tree.path("spec"));
         } else if (kind.equals(TransformedKinds.PERSISTENT_VOLUME)) {
             FieldPaths.maps(tree, "metadata labels", this::hostLabels);
             NOTES.forEach(path -> FieldPaths.replace(tree, path, this::map));

@@ -1,16 +1,20 @@
 package dev.jangada.kube.model.transform;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.problem.Problem;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Finds the DNS names of the Services in some namespaces, and replaces their namespace. Thread-safe. */
 public final class ServiceNames {
+
+    /** The end of a variable's name, of a field or of a key in a file. */
+    private static final Pattern ADDRESS_KEY = Pattern.compile(
+            "(?i)(host(name)?|addr(ess)?|server|endpoint|broker|ur[il]|externalName)(e?s)?[\\]\"' =:]*(\\.value)?$");
 
     private final NameMapping namespaces;
     private final ObjectSource source;
@@ -30,35 +34,39 @@ public final class ServiceNames {
         return namespaces;
     }
 
-    /** The fields of an object that have such a name. */
-    public List<String> fieldsIn(GroupKind kind, ObjectNode object) {
-        var fields = new ArrayList<String>();
-        TextFields.edit(kind, object, (path, text) -> {
-            if (!replace(text).equals(text)) {
-                fields.add(path);
-            }
-            return text;
-        });
-        return fields;
+    /** Whether a text may have such a name. */
+    public boolean mayOccurIn(String text) {
+        return !replace(text, _ -> true).equals(text);
     }
 
-    String replace(String text) {
-        return namespaces.names().keySet().stream().anyMatch(text::contains)
-                ? DnsNames.replace(text, this::replaceName)
-                : text;
+    /** Replaces the names that surely are addresses. {@code app.prod} could also be a database, a topic or a password. */
+    String replace(String path, String text) {
+        return replace(
+                text,
+                found -> found.isInUrl()
+                        || found.hasPort()
+                        || ADDRESS_KEY
+                                .matcher(found.start() == 0 ? path : found.before())
+                                .find());
     }
 
-    /** Without {@code .svc}, a name could be any host or file, so its Service must exist. */
-    private String replaceName(String name) {
-        String[] labels = name.split("\\.", -1);
-        for (int i = 0; i < labels.length; i++) {
-            if (namespaces.names().containsKey(labels[i])
-                    && (i + 1 < labels.length ? labels[i + 1].equals("svc") : exists(labels[i], labels[i - 1]))) {
-                labels[i] = namespaces.map(labels[i]);
-                return String.join(".", labels);
-            }
-        }
-        return name;
+    /** @param isAddress decides on a name without {@code .svc}, whose Service must also exist */
+    private String replace(String text, Predicate<DnsNames.Found> isAddress) {
+        return namespaces.names().isEmpty()
+                ? text
+                : DnsNames.replace(text, found -> {
+                    String[] labels = found.name().toLowerCase(Locale.ROOT).split("\\.", -1);
+                    for (int i = 0; i < labels.length; i++) {
+                        if (namespaces.names().containsKey(labels[i])
+                                && (i + 1 < labels.length
+                                        ? labels[i + 1].equals("svc")
+                                        : isAddress.test(found) && exists(labels[i], labels[i - 1]))) {
+                            labels[i] = namespaces.map(labels[i]);
+                            return String.join(".", labels);
+                        }
+                    }
+                    return found.name();
+                });
     }
 
     private boolean exists(String namespace, String name) {

@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds the text fields of an object in which applications are given addresses: variables, arguments, files and annotations. */
-final class TextFields {
+public final class TextFields {
 
     /** These fields name other objects, which are often called after a host, and are not renamed. */
     private static final Pattern OBJECT_NAME = Pattern.compile(
@@ -42,6 +44,16 @@ final class TextFields {
     }
 
     private TextFields() {}
+
+    /** The texts of an object by their fields, with those of a Secret decoded. */
+    public static Map<String, String> of(GroupKind kind, ObjectNode object) {
+        var texts = new LinkedHashMap<String, String>();
+        edit(kind, object, (path, text) -> {
+            texts.put(path, text);
+            return text;
+        });
+        return texts;
+    }
 
     static void edit(GroupKind kind, ObjectNode object, Editor editor) {
         if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
@@ -104,7 +116,10 @@ final class TextFields {
             }
             default ->
                 value.properties().stream()
-                        .filter(field -> !WITHOUT_ADDRESSES.contains(field.getKey())
+                        // The selector of a cert-manager issuer has domains.
+                        .filter(field -> (!WITHOUT_ADDRESSES.contains(field.getKey())
+                                        || field.getValue().has("dnsZones")
+                                        || field.getValue().has("dnsNames"))
                                 && !(field.getValue().isTextual() && isObjectName(field.getKey())))
                         .forEach(field -> field.setValue(edit(field.getValue(), path + "." + field.getKey(), editor)));
         }

@@ -57,7 +57,7 @@ public final class ConsequenceAnalyzer {
     private final NodeRules nodes;
     private final DeletionRules deletions;
     private final GitOpsRules gitOps;
-    private final CopyRules copies;
+    private final MappingRules mappings;
 
     /**
      * Creates the analyzer of one plan.
@@ -86,7 +86,7 @@ public final class ConsequenceAnalyzer {
         this.nodes = new NodeRules(target);
         this.deletions = new DeletionRules(state);
         this.gitOps = new GitOpsRules(state, origin);
-        this.copies = new CopyRules(source, options);
+        this.mappings = new MappingRules(source, options);
     }
 
     /** Whether the consequences of a kind depend on the planned workloads and Services, so that it must be planned after them. */
@@ -128,7 +128,7 @@ public final class ConsequenceAnalyzer {
         check(write, () -> analyzeKind(write, isCopy, original));
         check(write, () -> deletions.analyze(write));
         check(write, () -> gitOps.analyze(write, isCopy));
-        check(write, () -> copies.analyze(write));
+        check(write, () -> original.ifPresent(object -> mappings.analyze(write, object)));
         List<Consequence> found = write.consequences();
         return found.isEmpty() ? entry : entry.toBuilder().consequences(found).build();
     }

@@ -77,6 +77,8 @@ public enum ConsequenceType implements Message {
     RESERVATION_ENDS("reservation-ends", Category.NOTICE),
     VOLUME_EMPTY("volume-empty", Category.NOTICE),
     NEW_NODE_PORTS("new-node-ports", Category.NOTICE),
+    TEXT_MAPPED("text-mapped", Category.NOTICE),
+    HELM_VALUES_MAPPED("helm-values-mapped", Category.NOTICE),
     HELM_COPY_OMITS("helm-copy-omits", Category.NOTICE),
     HELM_ROLLED_BACK("helm-rolled-back", Category.NOTICE),
     HELM_RELEASE_MISSING("helm-release-missing", Category.NOTICE),

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.Selection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +26,7 @@ final class Dependencies {
 
     private final boolean checksNamespaces;
     private final Map<ObjectKey, ObjectKey> objects = new ConcurrentHashMap<>();
+    private final Set<ObjectKey> generated = ConcurrentHashMap.newKeySet();
     private final Map<JsonNode, ObjectKey> placements = new ConcurrentHashMap<>();
 
     /** @param covered what the source has */
@@ -31,12 +35,23 @@ final class Dependencies {
         this.checksNamespaces = !options.selection().isAll() || !covered.isAll();
     }
 
-    /** Adds an object as it will be written. */
-    void add(ObjectKey key, JsonNode object) {
+    /**
+     * Adds an object as it will be written.
+     *
+     * @param current the object that it replaces. What that lacks in its namespace is not the doing of the restore
+     */
+    void add(ObjectKey key, JsonNode object, Optional<KubeObject> current) {
+        Set<ObjectKey> known = current.filter(_ -> checksNamespaces)
+                .map(live -> References.of(key, live.tree()))
+                .orElse(Set.of());
         for (ObjectKey needed : References.of(key, object)) {
-            if (needed.namespace().isEmpty() || (checksNamespaces && objects.size() < MAX_NAMESPACED_OBJECTS)) {
+            if (needed.namespace().isEmpty()
+                    || (checksNamespaces && !known.contains(needed) && objects.size() < MAX_NAMESPACED_OBJECTS)) {
                 objects.merge(needed, key, FIRST);
             }
+        }
+        if (checksNamespaces) {
+            References.secretsOf(key, object).forEach(generated::add);
         }
         JsonNode pod = References.podSpec(object);
         // A DaemonSet is meant for whatever nodes match.
@@ -57,7 +72,9 @@ final class Dependencies {
 
     /** Each needed object, with the first one that needs it. */
     SortedMap<ObjectKey, ObjectKey> objects() {
-        return new TreeMap<>(objects);
+        var needed = new TreeMap<>(objects);
+        generated.forEach(needed::remove);
+        return needed;
     }
 
     /** The {@code nodeSelector} and the required {@code terms} of Pods, with the first workload that has them. */

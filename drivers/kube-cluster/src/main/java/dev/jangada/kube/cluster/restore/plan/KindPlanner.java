@@ -387,7 +387,7 @@ final class KindPlanner {
                             desired,
                             draft.writesData() ? Action.CREATE : draft.action(),
                             draft.updateStrategy()));
-            context.dependencies().add(desired.key(), tree);
+            context.dependencies().add(desired.key(), tree, current);
             if (draft.action() == Action.CREATE) {
                 context.findings().addCreated(desired.key());
             }

@@ -8,6 +8,7 @@ import dev.jangada.kube.model.ObjectKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the objects without which another one does not work. Optional references do not count. */
 final class References {
@@ -39,6 +40,24 @@ final class References {
             references.addOfPod(pod, key.groupKind());
         }
         return references.found;
+    }
+
+    /** The Secrets that cert-manager, the External Secrets Operator or Sealed Secrets create for an object. */
+    static Stream<ObjectKey> secretsOf(ObjectKey key, JsonNode object) {
+        JsonNode spec = object.path("spec");
+        Stream<String> names = switch (key.groupKind().kind()) {
+            case "Certificate" -> Stream.of(spec.path("secretName").asText());
+            case "ExternalSecret" -> Stream.of(spec.path("target").path("name").asText(key.name()));
+            case "SealedSecret" -> Stream.of(key.name());
+            case "Ingress" ->
+                object.at("/metadata/annotations")
+                                .propertyStream()
+                                .anyMatch(each -> each.getKey().startsWith(CERT_MANAGER))
+                        ? spec.path("tls").findValuesAsText("secretName").stream()
+                        : Stream.empty();
+            default -> Stream.empty();
+        };
+        return names.map(name -> new ObjectKey(SECRET, key.namespace(), name));
     }
 
     /** The spec of the Pods of a workload or PodTemplate; for any other object, its own. */
