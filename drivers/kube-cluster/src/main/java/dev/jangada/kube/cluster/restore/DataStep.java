@@ -14,6 +14,8 @@ public enum DataStep implements Coded {
     KEPT("kept"),
     /** All files are written and compared, or kept. The value is the name of the PersistentVolume. */
     WRITTEN("written"),
+    /** The restore has stopped, because a Pod would get backed-up and surviving volumes. The value names the surviving PVCs. */
+    MIXED("mixed"),
     /** The post-restore hooks have run. */
     HOOKS_RUN("hooks-run");
 

@@ -168,6 +168,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_RESERVED_ALREADY("data-reserved-already"),
     DATA_SAME_DIRECTORY("data-same-directory"),
     DATA_SWAP_BEGUN("data-swap-begun"),
+    DATA_MIXED("data-mixed"),
     DATA_NOT_CLAIMED("data-not-claimed"),
     AWAITING_HELPERS("awaiting-helpers"),
     AWAITING_USERS("awaiting-users"),

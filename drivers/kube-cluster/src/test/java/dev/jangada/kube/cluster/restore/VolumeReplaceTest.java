@@ -137,6 +137,28 @@ final class VolumeReplaceTest extends VolumeDataTarget {
     }
 
     @Test
+    void aPodWithALostAndASurvivingVolumeStartsOnlyAfterAResume() {
+        post(Made.namespace("mixed"));
+        List<String> old = Stream.of("data-db-0", "data-db-1", "wal-db-0", "wal-db-1")
+                .map(pvc -> bind("mixed", pvc))
+                .toList();
+        post(statefulSet("mixed", 2, "data", "wal"));
+        awaitRunning("mixed", 2);
+        unmountable.put(old.get(2), "FailedMount");
+        Plan plan = plan(live, Optional.empty(), "mixed");
+
+        assertThat(replace(plan).failures())
+                .singleElement()
+                .extracting(failure -> failure.reason())
+                .isEqualTo(Reason.of(RestoreMessage.DATA_MIXED, "wal-db-0", "data-db-0", "mixed", "backup:test"));
+        assertThat(api.get(setPath("mixed")).at("/spec/replicas").asInt()).isZero();
+
+        assertThat(replace(plan).failures()).isEmpty();
+        assertThat(contents("mixed")).containsExactly(CURRENT, CURRENT, BACKED_UP, CURRENT);
+        awaitRunning("mixed", 2);
+    }
+
+    @Test
     void nothingIsReplacedWithoutAWorkingClassAndAFailedMount() {
         String old = deploy("outage", 1).getFirst();
         unmountable.put("fast", "FailedMount");

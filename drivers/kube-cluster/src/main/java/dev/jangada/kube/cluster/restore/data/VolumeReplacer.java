@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives PVCs of any namespaces new, filled volumes, or their previous ones again. A failure concerns only its PVC, whose workloads stay
@@ -42,6 +44,7 @@ public final class VolumeReplacer {
     private final VolumeFiller filler;
     private final MountProbes probes;
     private final List<Part> all;
+    private final PlanHeader header;
 
     /** The parts that have no result in this run yet. */
     private final Set<Part> open = new LinkedHashSet<>();
@@ -94,6 +97,7 @@ public final class VolumeReplacer {
         this.run = run;
         this.objects = run.objects;
         this.filler = filler;
+        this.header = header;
         this.probes = new MountProbes(run);
         this.all = entries.stream().map(entry -> new Part(header, entry)).toList();
     }
@@ -304,6 +308,40 @@ public final class VolumeReplacer {
         return run.journal.progress().dataStep(part.number, DataStep.KEPT).isPresent();
     }
 
+    /** Whether a volume has got files from the backup. */
+    private boolean isRestored(Part part) {
+        return !isKept(part)
+                && run.journal
+                        .progress()
+                        .dataStep(part.number, DataStep.WRITTEN)
+                        .isPresent()
+                && part.claim.data().files().filter(files -> files.bytes() > 0).isPresent();
+    }
+
+    /** An application can destroy newer files that its older ones do not know. So this fails once, and a resume is the user's decision. */
+    private void requireOneAge(Part part, VolumeUsers users) {
+        List<Part> ofPod = all.stream()
+                .filter(other -> other.entry.has(PlannedData.Use.IF_LOST) && users.sharesPodWith(other.entry.target()))
+                .toList();
+        String restored = names(ofPod.stream().filter(this::isRestored));
+        String kept = names(ofPod.stream().filter(this::isKept));
+        if (!restored.isEmpty()
+                && !kept.isEmpty()
+                && run.journal.progress().dataStep(part.number, DataStep.MIXED).isEmpty()) {
+            run.journal.writeDataStep(part.number, DataStep.MIXED, TextNode.valueOf(kept));
+            String origin = header.notes().stream()
+                    .filter(note -> note.message() == RestoreMessage.OVERWRITES)
+                    .map(note -> note.arguments().getFirst())
+                    .findFirst()
+                    .orElseThrow();
+            throw new DataFailure(RestoreMessage.DATA_MIXED, restored, kept, part.entry.namespace(), origin);
+        }
+    }
+
+    private static String names(Stream<Part> parts) {
+        return parts.map(part -> part.entry.name()).collect(Collectors.joining(" "));
+    }
+
     /** Starts the workloads that wait for no other PVC. The result comes last, so a resumed restore starts them too. */
     private void finish(Part part) {
         ObjectKey key = part.entry.target();
@@ -314,6 +352,7 @@ public final class VolumeReplacer {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
         VolumeUsers users = VolumeUsers.of(objects.target().source(), key);
+        requireOneAge(part, users);
         // Another PVC of this restore may be missing only for the moment.
         Predicate<ObjectKey> exists =
                 other -> all.stream().anyMatch(each -> each.entry.target().equals(other))

@@ -151,6 +151,19 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
         return nodes.size() == 1 ? nodes.getFirst() : "";
     }
 
+    /** Whether one of its workloads gives the same Pod this PVC and another. */
+    boolean sharesPodWith(ObjectKey other) {
+        return other.namespace().equals(pvc.namespace())
+                && workloads.stream()
+                        .map(KubeObject::tree)
+                        .anyMatch(workload -> PodTemplates.mounts(workload, other.name())
+                                && Stream.of(pvc, other)
+                                                .flatMap(each -> PodTemplates.ordinal(workload, each.name()).stream())
+                                                .distinct()
+                                                .count()
+                                        <= 1);
+    }
+
     /** The workloads that wait for the PVC's data. */
     public List<KubeObject> stopped() {
         return workloads.stream()
