@@ -191,7 +191,7 @@ public record SourceVolumes(
                 alternative(name, OpenDamage.read(repository)));
     }
 
-    /** Warns about volume backups that are known to be damaged, to lack data or not to protect their database, and names a better copy. */
+    /** Warns about volume backups that are known to be damaged, to have failed a drill, to lack data or not to protect their database, and names a better copy. */
     public List<Problem> warnings(Collection<VolumeBackup> volumes) {
         OpenDamage known = OpenDamage.read(repository);
         var holds = new VolumeHolds(catalog.all(), List.of());
@@ -208,6 +208,10 @@ public record SourceVolumes(
                     repository.location(),
                     MissingVolumes.some(inherited)));
         }
+        Set<String> namespaces =
+                volumes.stream().map(volume -> volume.name().namespace()).collect(Collectors.toSet());
+        (asOf instanceof AsOf.OfBackup(Backup backup) ? Optional.of(backup) : base)
+                .ifPresent(backup -> warnings.addAll(new FailedDrills(repository, backup).warnings(namespaces)));
         for (VolumeBackup volume : volumes) {
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
                 warnings.add(new Problem(

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.drill.StoredDrills;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.source.SourceName;
@@ -39,9 +43,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,6 +208,37 @@ final class VolumeHoldsTest {
                         .files())
                 .isEqualTo(DATA.size());
         assertThat(warnings).hasSize(1);
+    }
+
+    @Test
+    void readingDataThatFailedADrillNamesTheBackupThatStarted() {
+        var backups = new ArrayList<Backup>();
+        for (DrilledWorkload.State state : List.of(DrilledWorkload.State.PASSED, DrilledWorkload.State.FAILED)) {
+            backUpWithoutRetention(1, Optional.of(DATA), 0);
+            backups.add(new Backups(nights.repository()).find(Backups.LATEST, Optional.of(CLUSTER)));
+            var _ = StoredDrills.add(
+                    nights.repository(),
+                    backups.getLast(),
+                    night(today).plusSeconds(600),
+                    Stream.of("shop/db.pod", "blog/db.pod")
+                            .map(workload ->
+                                    new DrilledWorkload(workload, state, Optional.empty(), OptionalLong.empty()))
+                            .toList());
+        }
+        var warnings = new ArrayList<Problem>();
+
+        for (Backup backup : backups) {
+            var _ = SourceVolumes.find(
+                            nights.cluster().moments(), nights.repository(), SourceName.parse(backup.sourceName()))
+                    .require(new VolumeName("shop", name), warnings::add);
+        }
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains(
+                        "shop/db.pod failed a drill",
+                        "--from " + backups.getFirst().sourceName());
     }
 
     @Test
