@@ -26,6 +26,8 @@ log_in_to_postgres() {
   first_answer=$answer
   export PGHOST=127.0.0.1
   try_postgres_users && return
+  # The server may have its socket in another directory.
+  case $first_answer in *'No such file'*) first_answer=$answer ;; esac
   case $first_answer in
     f) refuse "$NOT_SUPERUSER" '' ;;
     *'authentication failed'* | *'no password supplied'* | *'does not exist'* | *'no pg_hba'*) refuse "$LOGIN_DENIED" "$first_answer" ;;
