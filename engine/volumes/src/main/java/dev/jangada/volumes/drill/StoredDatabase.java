@@ -43,6 +43,8 @@ record StoredDatabase(
     private static final int MAX_SQLITE_DATABASES = 20;
     private static final int SQLITE_MIN_PAGE_BYTES = 512;
     private static final Pattern SQLITE_NAME = Pattern.compile("(?s).+\\.(db|sqlite3?)");
+    private static final Pattern STORED_FILES =
+            Pattern.compile("(?i)/(uploads?|downloads?|attachments?|backups?|files(_\\w+)?)/");
 
     private static StoredDatabase of(
             DatabaseKind kind, String claim, String path, String identity, Node file, boolean wasInUse) {
@@ -93,7 +95,7 @@ record StoredDatabase(
                 String path = directory + "/" + node.name();
                 if (node.type() == NodeType.DIRECTORY && directories.size() < MAX_DIRECTORIES) {
                     directories.add(path);
-                } else if (candidates.size() < MAX_SQLITE_HEADERS && mayBeSqlite(node, backup)) {
+                } else if (candidates.size() < MAX_SQLITE_HEADERS && mayBeSqlite(node, backup) && !isOnlyStored(path)) {
                     candidates.add(path);
                 }
             });
@@ -109,6 +111,11 @@ record StoredDatabase(
                 .limit(MAX_SQLITE_DATABASES)
                 .forEach(path -> found.add(of(DatabaseKind.SQLITE, claim, path, "", files.get(path), true)));
         return found;
+    }
+
+    /** Whether the application probably never opens a file. A broken upload says nothing against the backup. */
+    static boolean isOnlyStored(String path) {
+        return STORED_FILES.matcher(path).find();
     }
 
     private static boolean mayBeSqlite(Node node, VolumeBackup backup) {

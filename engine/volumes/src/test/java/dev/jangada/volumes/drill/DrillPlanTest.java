@@ -90,6 +90,18 @@ class DrillPlanTest {
     }
 
     @Test
+    void filesOfUsersAreNotTheDatabasesOfTheApplication() {
+        assertThat(List.of(
+                        "/uploads/broken.db",
+                        "/data/ana/files/phone.db",
+                        "/data/ana/files_trashbin/a.db",
+                        "/Backups/old.db"))
+                .allMatch(StoredDatabase::isOnlyStored);
+        assertThat(List.of("/data/nextcloud.db", "/files.db", "/profiles/app.db", "/uploads.sqlite"))
+                .noneMatch(StoredDatabase::isOnlyStored);
+    }
+
+    @Test
     void sqliteIsCheckedBeforeAnythingCanReplaceIt() throws IOException {
         DrillPlan plan = plan(pod(SPEC), database(DatabaseKind.SQLITE, "/app.db", true));
 

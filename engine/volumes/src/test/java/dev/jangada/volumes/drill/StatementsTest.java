@@ -95,7 +95,8 @@ class StatementsTest {
                 "FATAL: postgres://app:marked-secret@db"));
 
         Remark text = statements.result(false).checks().getFirst().text();
-        assertThat(List.of(text.english(), text.portuguese())).allMatch(line -> line.endsWith("postgres://app:***@db"));
+        assertThat(List.of(text.english(), text.portuguese()))
+                .allMatch(line -> line.contains("postgres://app:***@db)"));
     }
 
     @Test
