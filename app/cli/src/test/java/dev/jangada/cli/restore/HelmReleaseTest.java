@@ -355,7 +355,7 @@ class HelmReleaseTest {
                 .orFail();
         assertThat(upgrade.join()).contains("deployed");
 
-        assertThat(restore("--release wiki --existing replace"))
+        assertThat(restore("-n docs --existing replace"))
                 .containsIgnoringWhitespaces("in progress", "Pod docs/migrate", "sh.helm.release.v1.wiki.v3");
 
         assertThat(mode("wiki")).isEqualTo("good");
