@@ -87,7 +87,7 @@ public record NamespaceProtection(
                 .toList();
     }
 
-    /** A deleted namespace comes back from the moment before its deletion, as {@code status} proposes. */
+    /** A deleted namespace comes back from the moment before its deletion, as {@code jangada status} proposes. */
     private static void useRecordedMoments(ClusterData data, Map<String, NewestState> states, Set<String> existing) {
         Optional<Instant> since = states.entrySet().stream()
                 .filter(state -> !existing.contains(state.getKey()))
