@@ -132,7 +132,8 @@ final class CommonInstantTest {
             assertThat(state.get()).as("leaders and containers").isEqualTo(before);
             some.forEach(stores::stopWrites);
             lab.deleteNamespace(stores.namespace());
-            assertThat(user.restore()).doesNotContain("standby", "different times", "Files may be older");
+            assertThat(user.restore())
+                    .doesNotContain("standby", "different times", "Files may be older", "lacks its earlier files");
             entries.replaceAll((store, earlier) -> assertThat(stores.awaitAgreement(store))
                     .isGreaterThan(earlier + 1)
                     .actual());

@@ -62,6 +62,7 @@ final class VolumeHoldsTest {
     private RetentionPolicy policy = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
     private String name = "data";
     private String uid = "first";
+    private Optional<KubeObject> persistentVolume = Optional.empty();
     private int today = -1;
     private ExcludedPaths excluded = ExcludedPaths.NONE;
 
@@ -144,7 +145,7 @@ final class VolumeHoldsTest {
             return writer.finish(new VolumeRecord(
                     summary,
                     Optional.of(KubeObject.of(claim)),
-                    Optional.empty(),
+                    persistentVolume,
                     "node1",
                     Optional.empty(),
                     0,
@@ -264,6 +265,19 @@ final class VolumeHoldsTest {
         backUp(1, Optional.of(DATA), 1);
         assertThat(holds()).isEmpty();
         assertThat(nights.volumes()).containsExactly("data@103");
+    }
+
+    @Test
+    void aRestoredVolumeWhoseFilesHaveAllChangedRaisesNoAlarm() {
+        backUp(DATA);
+        uid = "second";
+        ObjectNode volume = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolume");
+        volume.putObject("metadata").put("name", "new").putObject("annotations").put("jangada.dev/restored-by", "1");
+        persistentVolume = Optional.of(KubeObject.of(volume));
+
+        backUp(1, Optional.of(DATA), 1);
+
+        assertThat(holds()).containsExactly("recreated@0");
     }
 
     @Test

@@ -5,7 +5,7 @@ import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.holds.OpenHolds;
-import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.Problem;
 import java.time.DateTimeException;
@@ -135,7 +135,7 @@ final class VolumeJudge {
         boolean isSudden = last.summary().bytes() * BackupJudge.RETURN_FACTOR < bytes && !isOtherClaim(held, record);
         // A restore has put the files there, and the application may have changed them all since.
         boolean wasFilled = held.equals(last)
-                && record.volume().filter(ReservedVolumes::wasFilled).isPresent();
+                && record.volume().filter(DataMarks::hasRestoredFiles).isPresent();
         return bytes >= needed
                 && compare(held, content, Long.MAX_VALUE)
                         .filter(shared -> !shared.isOtherDatabase() || !isOtherClaim(held, record))

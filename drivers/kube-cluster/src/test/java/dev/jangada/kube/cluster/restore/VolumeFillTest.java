@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.Planner;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.Standalone;
@@ -67,6 +68,8 @@ final class VolumeFillTest extends VolumeDataTarget {
         assertThat(report.failures()).isEmpty();
         assertThat(DataResult.of(report)).isEqualTo(new DataResult(4, 400, 0, List.of()));
         assertRestored("shop", 2);
+        assertThat(KubeObject.of(api.get("/api/v1/persistentvolumes/" + volumeOf("shop", "wal-db-1"))))
+                .matches(DataMarks::hasRestoredFiles);
         Function<String, String> node = pvc -> files.nodes.getOrDefault(volumeOf("shop", pvc), "");
         assertThat(Stream.of("data-db-0", "data-db-1").map(node)).containsExactlyInAnyOrder("fake-1", "fake-2");
         assertThat(Stream.of("wal-db-0", "wal-db-1").map(node))

@@ -37,7 +37,16 @@ public final class DataMarks {
     /** Annotation of a stopped workload, with the names of the PVCs that it waits for, separated by commas. */
     static final String STOPPED_FOR = "jangada.dev/stopped-for";
 
+    /** Annotation of a new volume that has got backed-up files, with the ID of the restore. */
+    static final String RESTORED_BY = "jangada.dev/restored-by";
+
     private DataMarks() {}
+
+    /** Whether a volume has begun with the files of a backup. */
+    public static boolean hasRestoredFiles(KubeObject volume) {
+        return ReservedVolumes.wasFilled(volume)
+                || !annotation(volume.tree(), RESTORED_BY).isEmpty();
+    }
 
     /** The ID of the restore that an object is labelled with; empty if there is none. */
     public static String restoreOf(KubeObject object) {

@@ -269,6 +269,11 @@ final class HeldPvcs {
      */
     private void takeFromTemporary(Claim claim, String volume, Optional<String> uid) {
         objects.updateVolume(volume, tree -> {
+            // A PersistentVolume from the source stays equal to it.
+            if (DataMarks.incompleteSince(tree).equals(run.id)
+                    && DataMarks.volumeName(claim.desired()).isEmpty()) {
+                DataMarks.annotations(tree).put(DataMarks.RESTORED_BY, run.id);
+            }
             DataMarks.remove(tree);
             VolumeBodies.reserve(tree, claim.key(), uid);
         });
