@@ -70,8 +70,8 @@ public final class HelmRelease {
                                 }
                                 return true;
                             });
-                } catch (IOException notInstalledByHelmEither) {
-                    continue;
+                } catch (IOException unreadable) {
+                    // Helm has not installed it either.
                 }
             }
         }

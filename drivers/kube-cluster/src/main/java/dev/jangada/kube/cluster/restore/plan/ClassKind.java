@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The kinds of classes: cluster-scoped objects that others name, and that say which program serves those. */
+@SuppressWarnings("ImmutableEnumChecker") // GroupKind is a record of strings.
 enum ClassKind {
     STORAGE(StorageClassFacts.KIND, "/provisioner", Optional.of(MappingType.STORAGE_CLASS)),
     INGRESS(
