@@ -140,6 +140,8 @@ record UsualWorkloads(VolumeLab lab) {
                         pod,
                         "until pg_isready; do sleep 1; done; psql -U postgres -c 'CREATE TABLE orders AS"
                                 + " SELECT generate_series(1, 5000) AS id; CREATE UNLOGGED TABLE cache (key text)'"));
+        // Only an argument of the server allows this.
+        exec("spilo-0", "psql -U postgres -c \"BEGIN; PREPARE TRANSACTION 'open'\"");
         // The second table pushes the first out of the redo log, from which a damaged page would be rebuilt.
         String tables =
                 "CREATE DATABASE shop; USE shop; CREATE TABLE digits AS SELECT 0 AS n UNION SELECT 1 UNION SELECT 2 UNION SELECT 3"

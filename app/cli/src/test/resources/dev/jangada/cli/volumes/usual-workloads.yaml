@@ -54,7 +54,8 @@ containers:
       - |
         until [ -s /var/run/secrets/kubernetes.io/serviceaccount/token ]; do sleep 1; done
         chown postgres /home/postgres/pgdata
-        exec su postgres -c "PATH=$PATH start-postgres"
+        sed s/jit=off/max_prepared_transactions=5/ /usr/local/bin/start-postgres >/tmp/start
+        exec su postgres -c "PATH=$PATH sh /tmp/start"
     volumeMounts: [{name: data, mountPath: /home/postgres/pgdata}]
 ---
 # StatefulSet mariadb 1

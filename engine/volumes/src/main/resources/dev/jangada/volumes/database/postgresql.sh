@@ -96,15 +96,18 @@ case $1 in
         *shared[_-]preload[_-]libraries=*) libraries=${word#*=} ;;
       esac
     done
-    # Bitnami's entry point writes the settings anew at each start. The files may have replication slots and prepared transactions.
+    # Bitnami's entry point writes the settings anew at each start.
     if [ ! -r "$settings" ]; then
       settings=$PGHOST/postgresql.conf libraries=${libraries:-${POSTGRESQL_SHARED_PRELOAD_LIBRARIES-}}
-      printf '%s\n' 'wal_level = logical' 'max_replication_slots = 100' 'max_prepared_transactions = 100' >"$settings"
+      : >"$settings"
     fi
+    # The files may have replication slots and prepared transactions that only the arguments of the original allowed.
+    prepared=$(LC_ALL=C pg_controldata "$directory" 2>/dev/null | sed -n 's/^max_prepared_xacts setting: *\([0-9]\{1,4\}\)$/\1/p')
     (cd "$directory" && rm -f standby.signal recovery.signal recovery.conf postmaster.pid && chmod 700 .)
     echo 'local all all trust' >"$PGHOST/hba.conf"
     exec postgres -D "$directory" -c data_directory="$directory" -c config_file="$settings" -c hba_file="$PGHOST/hba.conf" \
       -c unix_socket_directories="$PGHOST" -c port="$PGPORT" -c listen_addresses= -c ssl=off -c archive_mode=off -c synchronous_standby_names= \
+      -c wal_level=logical -c max_replication_slots=1000 -c max_prepared_transactions="${prepared:-100}" \
       -c logging_collector=off -c log_destination=stderr -c lc_messages=C -c fsync=off ${libraries:+-c "shared_preload_libraries=$libraries"}
     ;;
   drill)
