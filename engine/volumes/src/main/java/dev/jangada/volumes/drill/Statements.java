@@ -42,6 +42,7 @@ final class Statements {
     private OptionalLong rows = OptionalLong.empty();
     private Optional<Duration> restore = Optional.empty();
     private Optional<Problem> whyNotStarted = Optional.empty();
+    private Optional<Problem> whyNotAlone = Optional.empty();
     private boolean hasGap;
     private boolean awaitsCheck;
     private WorkloadMessage step = WorkloadMessage.WHILE_RESTORING;
@@ -111,6 +112,13 @@ final class Statements {
         detail(text);
         if (reach != Reach.STARTED) {
             rows = OptionalLong.of(rows.orElse(0) + count);
+        }
+    }
+
+    /** Keeps the line with which a server has ended when it ran without its Pod, in case the next attempt checks nothing either. */
+    void triedAlone(Problem why) {
+        if (why.is(WorkloadMessage.DATABASE_EXITED)) {
+            whyNotAlone = Optional.of(why);
         }
     }
 
@@ -192,6 +200,9 @@ final class Statements {
                 awaitsCheck,
                 Past.of(earlier, spec),
                 earlier.filter(WorkloadRecord::hasFailed).isPresent());
+        whyNotAlone
+                .filter(_ -> hasGap)
+                .ifPresent(why -> notChecked(WorkloadMessage.NOT_STARTED_ALONE, why.localized()));
         whyNotStarted.ifPresent(why -> all.add(notStarted(why, verdict)));
         return new WorkloadDrill.Result(
                 new DrilledWorkload(workload, verdict.state(), restore, rows, spec, verdict.isMiss()),

@@ -204,6 +204,7 @@ public final class WorkloadDrill {
             } catch (Problem problem) {
                 Optional<DrillPlan> next = plan.after(problem);
                 if (next.isPresent()) {
+                    statements.triedAlone(problem);
                     return next;
                 }
                 if (!DrillPod.isFailedStart(problem)) {

@@ -21,6 +21,7 @@ public enum WorkloadMessage implements Message {
     DUMP_REFUSED,
     LOAD_DISTURBED,
     DATABASE_EXITED,
+    NOT_STARTED_ALONE,
     CONTAINER_EXITED,
     CONTAINER_NOT_CREATED,
     NOT_READY,

@@ -68,6 +68,18 @@ class StatementsTest {
     }
 
     @Test
+    void aServerThatDidNotStartByItselfIsExplainedUnlessItsPodPasses() {
+        statements.triedAlone(
+                new Problem(ExitCode.FAILED, WorkloadMessage.DATABASE_EXITED, "db", 1, "no such library"));
+        statements.startOver();
+        statements.started(WorkloadMessage.FILES_STARTED, 1, Duration.ofSeconds(1), false);
+        assertThat(statements.result(false).checks()).hasSize(1);
+
+        statements.unknown(WorkloadMessage.CHECK_NOT_STARTED);
+        assertThat(statements.result(false).checks().getLast().text().english()).contains("no such library");
+    }
+
+    @Test
     void theEndOfALogIsPrintedWithoutSecretsAndNotStored() throws IOException {
         statements.secrets().hide(Stream.of("marked-1", "marked-1-and-more"));
         statements.secrets().hideVariables(Json.mapper().readTree("""
