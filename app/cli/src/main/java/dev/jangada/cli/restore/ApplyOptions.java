@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
 final class ApplyOptions {
 
     private static final Set<String> YES = Set.of("y", "yes", "s", "sim");
+    private static final Duration VOLUME_TIMEOUT = Duration.ofMinutes(2);
 
     @Option(names = "--to", paramLabel = "TARGET", descriptionKey = "restore.to")
     @Nullable
@@ -39,7 +41,7 @@ final class ApplyOptions {
             paramLabel = "TIME",
             converter = DurationText.OrSeconds.class,
             descriptionKey = "restore.wait-for-volumes")
-    Duration waitForVolumes = Duration.ofMinutes(2);
+    Duration waitForVolumes = VOLUME_TIMEOUT;
 
     @Option(
             names = "--wait-for-pods",
@@ -69,6 +71,13 @@ final class ApplyOptions {
         return Optional.ofNullable(target)
                 .filter(text -> text.contains("/") && !text.contains(":"))
                 .map(Path::of);
+    }
+
+    /** The option {@code --wait-for-volumes}, if the user's storage needs more than the default. */
+    Stream<String> longerWait() {
+        return Stream.of(waitForVolumes)
+                .filter(time -> time.compareTo(VOLUME_TIMEOUT) > 0)
+                .map(time -> "--wait-for-volumes=" + time.toSeconds() + "s");
     }
 
     /**

@@ -11,19 +11,30 @@ import java.util.stream.Stream;
  *
  * @param globals the global options of this command
  * @param repositoryOptions the options that name the repository of the backup; none if the source is no backup
+ * @param resumeOptions the options that a plan does not store, and that its resume needs too
  */
-record FollowUpCommand(GlobalOptions globals, List<String> repositoryOptions) {
+record FollowUpCommand(GlobalOptions globals, List<String> repositoryOptions, List<String> resumeOptions) {
 
     FollowUpCommand {
         repositoryOptions = List.copyOf(repositoryOptions);
+        resumeOptions = List.copyOf(resumeOptions);
     }
 
     static FollowUpCommand of(Jangada jangada, RepositoryAccessOptions repository) {
-        return new FollowUpCommand(jangada.globals(), repository.arguments());
+        return new FollowUpCommand(jangada.globals(), repository.arguments(), List.of());
     }
 
     static FollowUpCommand withoutRepository(Jangada jangada) {
-        return new FollowUpCommand(jangada.globals(), List.of());
+        return new FollowUpCommand(jangada.globals(), List.of(), List.of());
+    }
+
+    FollowUpCommand resumingWith(List<String> options) {
+        return new FollowUpCommand(globals, repositoryOptions, options);
+    }
+
+    /** The arguments of {@code jangada restore resume}. */
+    String resume(String id) {
+        return with(Stream.concat(Stream.of(id), resumeOptions.stream()).toArray(String[]::new));
     }
 
     /** Arguments, quoted for a shell, with those options behind them. */

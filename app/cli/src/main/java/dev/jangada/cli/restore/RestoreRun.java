@@ -278,7 +278,7 @@ record RestoreRun(
      * @return the exit code
      */
     int apply(ApplyOptions options, boolean rehearsal) throws IOException {
-        try (RestoreOutput output = options.output.open(jangada, followUp)) {
+        try (RestoreOutput output = options.output.open(jangada, followUp(options, rehearsal))) {
             ApplyRestore apply;
             try {
                 apply = ApplyRestore.of(cluster, restore, rehearsal);
@@ -296,25 +296,26 @@ record RestoreRun(
                 restore.discard();
                 return ExitCode.DONE.code();
             }
-            options.confirm(jangada, plan(), resumeArguments(rehearsal));
+            options.confirm(jangada, plan(), followUp(options, rehearsal).resume(folder().id()));
             return execute(options, output, apply, rehearsal);
         }
     }
 
     /** Continues a restore that was begun, without asking again, and reports. */
     int resume(ApplyOptions options, boolean rehearsal) throws IOException {
-        try (RestoreOutput output = options.output.open(jangada, followUp)) {
+        try (RestoreOutput output = options.output.open(jangada, followUp(options, rehearsal))) {
             return execute(options, output, ApplyRestore.of(cluster, restore, rehearsal), rehearsal);
         }
     }
 
-    /** The arguments of {@code jangada restore resume} that continue this restore. */
-    private String resumeArguments(boolean rehearsal) {
-        return rehearsal ? followUp.with(folder().id(), "--rehearsal") : followUp.with(folder().id());
+    private FollowUpCommand followUp(ApplyOptions options, boolean rehearsal) {
+        return followUp.resumingWith(
+                Stream.concat(Stream.of("--rehearsal").filter(_ -> rehearsal), options.longerWait())
+                        .toList());
     }
 
     private int execute(ApplyOptions options, RestoreOutput output, ApplyRestore apply, boolean rehearsal) {
-        String resume = resumeArguments(rehearsal);
+        String resume = followUp(options, rehearsal).resume(folder().id());
         Terminal terminal = jangada.terminal();
         ApplyRestore.Result result;
         long objects;

@@ -197,7 +197,7 @@ final class RestoreText implements RestoreOutput {
                     state == RestoreState.PLANNED
                             ? RestoreCommandMessage.RESTORE_APPLY_WITH_ID
                             : RestoreCommandMessage.RESTORE_NEXT_RESUME,
-                    withRepository));
+                    followUp.resume(report.folder().id())));
         }
         if (consequences.has(ConsequenceType.VOLUME_RESERVED)) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_REPORT, withRepository));

@@ -179,6 +179,9 @@ class OtherClusterTest {
                         "Secret staging/login (data.url)", "www.example.org", "gave them: own, shared.")
                 .doesNotContain("hidden");
 
+        assertThat(run(copy.replace("1s --yes", "10m")).err())
+                .containsPattern("jangada restore resume \\S+ --wait-for-volumes=600s ");
+
         copy += " --map service:shop=staging,host:example.org=staging.example.org";
         assertThat(must(copy))
                 .containsIgnoringWhitespaces(
