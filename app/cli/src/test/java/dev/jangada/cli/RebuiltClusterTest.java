@@ -110,6 +110,7 @@ final class RebuiltClusterTest {
         String kubeconfig = " --kubeconfig " + lab.cluster().kubeconfig();
         String restored = fresh.must("jangada volumes restore --new-cluster --from backup:latest --yes --config "
                 + fresh.home().resolve(".config/jangada/clusters/production/jangada.yaml") + kubeconfig);
+        assertThat(restored).doesNotContain("rollout restart");
         helm("shop");
         helm("early");
         new Flux(lab).start(IN_GIT);

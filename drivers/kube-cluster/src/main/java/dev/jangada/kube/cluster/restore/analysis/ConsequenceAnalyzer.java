@@ -14,12 +14,15 @@ import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.sanitize.ChosenAddresses;
 import dev.jangada.problem.Problem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -131,6 +134,13 @@ public final class ConsequenceAnalyzer {
         check(write, () -> original.ifPresent(object -> mappings.analyze(write, object)));
         List<Consequence> found = write.consequences();
         return found.isEmpty() ? entry : entry.toBuilder().consequences(found).build();
+    }
+
+    /** Whether each Pod that uses a Secret or ConfigMap also mounts one of some PVCs. */
+    public boolean isUsedOnlyWith(ObjectKey object, Set<ObjectKey> pvcs) {
+        return state.pods(object.namespace()).stream()
+                .filter(pod -> pod.uses().contains(object))
+                .noneMatch(pod -> Collections.disjoint(pod.uses(), pvcs));
     }
 
     /** A rule that cannot read the target says so in the plan; the other rules still run. */

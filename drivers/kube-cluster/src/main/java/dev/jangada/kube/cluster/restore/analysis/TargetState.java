@@ -84,6 +84,8 @@ final class TargetState {
                                     .path("name")
                                     .asText(reference.path("secretName").asText()))));
         }
+        spec.findValuesAsText("claimName")
+                .forEach(name -> uses.add(new ObjectKey(RestoredKinds.PVC, pod.namespace(), name)));
         return Optional.of(new Pod(pod.name(), tree.at("/metadata/labels"), uses));
     }
 

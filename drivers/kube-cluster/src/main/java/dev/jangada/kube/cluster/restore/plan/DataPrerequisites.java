@@ -8,6 +8,7 @@ import dev.jangada.kube.cluster.restore.PlanWriter;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
@@ -87,8 +88,20 @@ final class DataPrerequisites {
                                                             .path("data")
                                                             .equals(secret.tree()
                                                                     .path("data")))
+                                    .map(entry -> withoutNeedlessRestart(entry, entries))
                                     .ifPresent(secrets::add));
                 }));
+    }
+
+    /** Pods whose volumes are replaced start again, with the new Secret. */
+    private PlanEntry withoutNeedlessRestart(PlanEntry secret, List<PlanEntry> volumes) {
+        Set<ObjectKey> pvcs = volumes.stream().map(PlanEntry::target).collect(Collectors.toSet());
+        return secret.toBuilder()
+                .consequences(secret.consequences().stream()
+                        .filter(each -> each.type() != ConsequenceType.CONFIG_IN_USE
+                                || !consequences.isUsedOnlyWith(secret.target(), pvcs))
+                        .toList())
+                .build();
     }
 
     /** Only these are replaced. Another application in the namespace keeps its volume, and needs its new password. */
