@@ -100,6 +100,11 @@ final class FakeCluster {
 
     /** Creates an empty PVC, in place of any with that name. */
     FakeVolume createVolume(String name, String node) {
+        return createVolume(name, node, "");
+    }
+
+    /** The same with annotations of its PersistentVolume. */
+    FakeVolume createVolume(String name, String node, String annotations) {
         var volume = new FakeVolume(name, node, text(12));
         String[] parts = name.split("/", -1);
         String persistent = name.replace('/', '-');
@@ -108,6 +113,7 @@ final class FakeCluster {
                 "PersistentVolume",
                 "",
                 persistent,
+                "'uid':'%s','annotations':{%s}".formatted(text(12), annotations),
                 ",'spec':{'hostPath':{'path':'%s'},'claimRef':{'namespace':'%s','name':'%s','uid':'%s'}}"
                         .formatted(volume.path(), parts[0], parts[1], volume.uid));
         put(

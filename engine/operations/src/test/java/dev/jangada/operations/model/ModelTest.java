@@ -46,6 +46,11 @@ class ModelTest extends SimulatedLives {
     }
 
     @Test
+    void theGuaranteesHoldForARestoredVolume() {
+        liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, RestoredVolume::play));
+    }
+
+    @Test
     void theGuaranteesHoldForAWorkloadThatIsOnlyRestored() {
         liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, Episode::restoredWorkload));
     }
