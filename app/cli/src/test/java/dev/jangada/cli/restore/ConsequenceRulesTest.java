@@ -224,7 +224,6 @@ class ConsequenceRulesTest {
                                 pvc("data", OWNED),
                                 configMap("x", OWNED)),
                         "--prune",
-                        "operator-acts pg",
                         "finalizer-runs pg example.org/drop",
                         "pvc-deleted-with-owner data pv-data",
                         "dependent-deleted settings"),

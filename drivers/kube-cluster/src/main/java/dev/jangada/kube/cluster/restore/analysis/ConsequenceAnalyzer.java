@@ -215,6 +215,10 @@ public final class ConsequenceAnalyzer {
 
     /** A finalizer or Crossplane's external name shows that a custom resource represents something outside the cluster. */
     private void customResource(Write write, boolean isCopy) {
+        if (write.isDelete()) {
+            // Nothing starts, and DeletionRules names the finalizers.
+            return;
+        }
         write.add(ConsequenceType.OPERATOR_ACTS);
         JsonNode metadata = write.after().path("metadata");
         JsonNode externalName = metadata.path("annotations").path("crossplane.io/external-name");
