@@ -61,6 +61,7 @@ enum SetupCommandMessage implements Message {
     ASK_LOCK,
     STEP_PROTECT,
     ASK_IMAGE,
+    IMAGE_IS_URL,
     ASK_WORKLOADS,
     STEP_STATUS,
     RECOVERED_BUT_UNREACHABLE,

@@ -68,7 +68,13 @@ record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun)
 
     @Override
     public Optional<String> image(String version) {
-        return ask(SetupCommandMessage.ASK_IMAGE, version);
+        while (true) {
+            Optional<String> image = ask(SetupCommandMessage.ASK_IMAGE, version);
+            if (image.filter(name -> name.contains("://")).isEmpty()) {
+                return image;
+            }
+            terminal.note(SetupCommandMessage.IMAGE_IS_URL, version);
+        }
     }
 
     @Override
