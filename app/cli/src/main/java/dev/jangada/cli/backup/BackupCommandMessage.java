@@ -100,6 +100,7 @@ enum BackupCommandMessage implements Message {
     ETCD_UNCONFIGURED,
     HEAD_DRILL,
     CREATED_WITHOUT_VOLUMES,
+    TAG_IS_LATEST,
     IS_PARTIAL,
     EXPORTED_TAR_NO_VOLUMES,
     PLAN_HOLD,

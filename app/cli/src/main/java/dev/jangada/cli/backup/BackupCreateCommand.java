@@ -27,6 +27,7 @@ import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.CreateBackup.Input;
 import dev.jangada.operations.source.SelectionArguments;
+import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,6 +112,9 @@ final class BackupCreateCommand implements Callable<Integer> {
                 .withKeepFor(Optional.ofNullable(keepFor).map(BackupPinCommand::period));
         boolean withVolumes = request.includesVolumes(cluster);
         Terminal terminal = jangada.terminal();
+        if (tags.contains(SourceName.StoredBackup.LATEST.id())) {
+            terminal.warn(BackupCommandMessage.TAG_IS_LATEST);
+        }
         ObjectNode json = Json.object();
         try (CreateBackup backup =
                 CreateBackup.plan(noHosts && !withVolumes ? cluster : hosts.applyTo(cluster), request)) {

@@ -345,5 +345,7 @@ final class BackupCommandsTest {
         CliResult tag = jangada("backup", "create", "--tag", "complete");
         assertThat(tag.code()).isEqualTo(2);
         assertThat(tag.err()).contains("Invalid tag \"complete\"").hasLineCount(1);
+        assertThat(jangada("backup", "create", "--tag", "latest", "--dry-run").err())
+                .contains("backup:tag=latest");
     }
 }
