@@ -42,7 +42,7 @@ func stopUsers(volume string) (resume func()) {
 			}
 			stopped[pid] = true
 			_ = syscall.Kill(pid, syscall.SIGSTOP)
-			// The limit is for frozen processes, and for a parent in vfork, which waits for its stopped child. Both write nothing.
+			// The limit is for a parent in vfork, which waits for its stopped child, and writes nothing.
 			for runs(process) && time.Since(start) < stopTimeout {
 				time.Sleep(time.Millisecond)
 			}
@@ -70,7 +70,11 @@ func uses(process, volume string) bool {
 
 var running = regexp.MustCompile(`(?m)^State:\s+[RSD]`)
 
+// A frozen process gets no signal until it is thawed, so waiting for it would use up the pause.
+var frozen = regexp.MustCompile(`refrigerator|do_freezer_trap`)
+
 func runs(process string) bool {
 	status, _ := os.ReadFile(process + "/status")
-	return running.Match(status)
+	waitsIn, _ := os.ReadFile(process + "/wchan")
+	return running.Match(status) && !frozen.Match(waitsIn)
 }
