@@ -25,6 +25,7 @@ public final class Bench {
             "record",
             "volumes",
             "pause",
+            "move",
             "volumes-scale",
             "volumes-nodes",
             "drill",
@@ -101,6 +102,7 @@ public final class Bench {
             case "startup" -> StartupBench.run(application, scratch);
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
+            case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);
             case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
             case "volumes-scale" ->

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The groups in which the help of a command shows its options, if it has many. */
 enum HelpGroup {
-    SOURCE("--from --to --plan-file --save --dry-run --rehearsal"),
+    SOURCE("--from --to --switch --back --target-is-down --plan-file --save --dry-run --rehearsal"),
     SELECTION(
             "--all-namespaces --namespace --all --workload --release --selector --include-kinds --exclude-kinds --include-names --exclude-names"
                     + " --namespace-selector --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"

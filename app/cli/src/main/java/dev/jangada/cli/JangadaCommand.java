@@ -20,6 +20,7 @@ import dev.jangada.cli.objects.GetCommand;
 import dev.jangada.cli.objects.HistoryCommand;
 import dev.jangada.cli.recover.RecoverCommand;
 import dev.jangada.cli.repository.RepositoryCommand;
+import dev.jangada.cli.restore.MoveCommand;
 import dev.jangada.cli.restore.RestoreCommand;
 import dev.jangada.cli.schedule.ScheduleCommand;
 import dev.jangada.cli.serve.ServeCommand;
@@ -73,6 +74,7 @@ final class JangadaCommand extends CommandGroup {
                 .put("serve", () -> ServeCommand.line(jangada, commands))
                 .put("dump", () -> new DumpCommand(jangada))
                 .put("restore", () -> RestoreCommand.line(jangada, commands))
+                .put("move", () -> new MoveCommand(jangada))
                 .put("volumes", () -> VolumesCommand.line(jangada, commands))
                 .put("backup", () -> BackupCommand.line(jangada, commands))
                 .put("hosts", () -> HostsCommand.line(jangada, commands))

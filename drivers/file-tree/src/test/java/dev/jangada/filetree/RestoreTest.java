@@ -10,6 +10,7 @@ import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.filetree.restore.TreeRestore.Existing;
+import dev.jangada.filetree.restore.WrittenTree;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -52,6 +53,38 @@ final class RestoreTest {
     @AfterAll
     void stop() {
         lab.close();
+    }
+
+    @Test
+    void keepsOnlyWhatAnEarlierRestoreHasWrittenAndNothingHasTouched() {
+        String volume = lab.newDirectory("""
+                for name in same content mode touched deleted a c; do echo old >$name; done; ln a b; ln c d; ln -s same link
+                touch -d @1000 *
+                """);
+        String copy = lab.newDirectory(":");
+        Backup first = lab.backup(volume);
+        var _ = first.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        var earlier = new WrittenTree(first.tree(), WrittenTree.newestChange(lab.at(copy), Transfer.DEFAULT));
+        // Sizes and times stay, so only the content, the mode, the links and the change time tell them apart.
+        lab.sh(volume, "echo new >content; chmod 600 mode; rm deleted; ln -f a d; ln -f c b; touch -d @1000 content");
+        lab.sh(copy, "sleep 0.1; echo bad >touched; touch -d @1000 touched");
+        assertThat(WrittenTree.writtenAfter(earlier.newestChange(), lab.at(copy), Transfer.DEFAULT)
+                        .count())
+                .isZero();
+
+        RestoredTree restored = lab.backup(volume)
+                .restore()
+                .toDirectory(lab.at(copy), Existing.REPLACE, ExcludedPaths.NONE, Optional.of(earlier));
+
+        assertThat(lab.describe(copy)).containsExactlyElementsOf(lab.describe(volume));
+        assertThat(restored.files() - restored.writtenFiles())
+                .as("same and link")
+                .isEqualTo(2);
+        Instant written = WrittenTree.newestChange(lab.at(copy), Transfer.DEFAULT);
+        lab.sh(copy, "sleep 0.1; chgrp 5 *; echo more >>same");
+        assertThat(WrittenTree.writtenAfter(written, lab.at(copy), Transfer.DEFAULT)
+                        .examples())
+                .containsExactly("same");
     }
 
     @Test

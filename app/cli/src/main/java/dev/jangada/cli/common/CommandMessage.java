@@ -57,6 +57,7 @@ public enum CommandMessage implements Message {
     NO_RETENTION,
     NO_RETENTION_IN,
     FLEET_AND_CONFIG,
+    CLUSTER_NOT_SET_UP,
     DRY_RUN,
     NO_SETTINGS,
     NO_CLUSTER_NAME,

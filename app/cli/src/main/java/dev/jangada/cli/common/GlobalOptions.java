@@ -3,6 +3,7 @@ package dev.jangada.cli.common;
 import static picocli.CommandLine.ScopeType.INHERIT;
 
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.files.UserFolders;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
 import dev.jangada.operations.access.FleetMember;
@@ -10,6 +11,7 @@ import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.fleet.Fleet;
+import dev.jangada.operations.fleet.UserFleet;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.Settings;
@@ -384,6 +386,30 @@ public final class GlobalOptions {
         GlobalOptions selected = selecting(member);
         selected.user = member.setup(terminal.environment(), dialog, UserPrompt.NONE);
         return selected.cluster();
+    }
+
+    /**
+     * Another cluster of {@code --fleet}, or else of the user's own, with the same namespaces.
+     *
+     * @throws Problem if there is none of that name
+     */
+    public Cluster otherCluster(String name) {
+        if (fleet != null && userFleetOptions == null) {
+            return selecting(Fleet.in(fleet).member(name)).cluster();
+        }
+        var own = new UserFleet(new UserFolders(terminal.environment()));
+        if (!own.names().contains(name)) {
+            throw new Problem(
+                    ExitCode.USAGE,
+                    CommandMessage.CLUSTER_NOT_SET_UP,
+                    name,
+                    own.names().size(),
+                    String.join(", ", own.names()));
+        }
+        FleetMember member = own.member(Optional.of(name));
+        GlobalOptions other = selecting(member);
+        other.selectUserCluster(member, /* isNamed= */ true, Optional.empty());
+        return other.cluster();
     }
 
     private Cluster cluster(UserSetup setup) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 final class ApplyOptions {
 
     private static final Set<String> YES = Set.of("y", "yes", "s", "sim");
-    private static final Duration VOLUME_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration VOLUME_TIMEOUT = Duration.ofMinutes(2);
 
     @Option(names = "--to", paramLabel = "TARGET", descriptionKey = "restore.to")
     @Nullable

@@ -52,7 +52,8 @@ final class DataText {
                     terminal.text(
                             switch (data.use()) {
                                 case IF_LOST -> RestoreCommandMessage.RESTORE_DATA_IF_LOST;
-                                case NEW_VOLUME, REPLACE, RESERVE -> RestoreCommandMessage.RESTORE_DATA_NEW_VOLUME;
+                                case NEW_VOLUME, REPLACE, RESERVE, PREPARE, MOVE ->
+                                    RestoreCommandMessage.RESTORE_DATA_NEW_VOLUME;
                                 case IF_EMPTY -> RestoreCommandMessage.RESTORE_DATA_IF_EMPTY;
                                 case OVERWRITE ->
                                     data.paths().isEmpty()

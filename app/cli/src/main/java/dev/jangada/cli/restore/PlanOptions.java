@@ -2,7 +2,6 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.ListItemConverter;
-import dev.jangada.files.UserText;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
@@ -15,12 +14,8 @@ import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.NodeMapping;
-import dev.jangada.kube.model.transform.VeleroMappings;
 import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -39,10 +35,6 @@ import picocli.CommandLine.Option;
 final class PlanOptions {
 
     private static final String MAPPING = "OLD=NEW";
-    private static final String VELERO_FILE = "velero:";
-
-    /** As much as etcd takes for the ConfigMap that Velero wants them in, and more. */
-    private static final int MOST_BYTES_OF_RULES = 8 << 20;
 
     @Option(names = "--release", paramLabel = "NAME", descriptionKey = "restore.release")
     @Nullable
@@ -163,17 +155,8 @@ final class PlanOptions {
             descriptionKey = "restore.node-mapping")
     List<String> nodeMapping = new ArrayList<>();
 
-    @Option(
-            names = "--map",
-            split = ",",
-            converter = ListItemConverter.class,
-            paramLabel = "TYPE:OLD=NEW",
-            descriptionKey = "restore.map")
-    private List<String> mappings = new ArrayList<>();
-
-    @Option(names = "--resource-modifiers", paramLabel = "FILE", descriptionKey = "restore.resource-modifiers")
-    @Nullable
-    Path modifiers;
+    @Mixin
+    private ChangeOptions changes = new ChangeOptions();
 
     @Option(names = "--allow-partial", descriptionKey = "restore.allow-partial")
     boolean allowPartial;
@@ -215,7 +198,7 @@ final class PlanOptions {
             throw new Problem(
                     ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--force-conflicts", "--existing merge");
         }
-        Mappings mapped = mappings();
+        Mappings mapped = changes.mappings();
         var options = new RestoreOptions(
                 selection,
                 existing,
@@ -228,23 +211,11 @@ final class PlanOptions {
                 NamespaceMapping.parse(pairs(namespaceMapping, mapped, MappingType.NAMESPACE))
                         .names(),
                 nodes(pairs(nodeMapping, mapped, MappingType.NODE)),
-                rules(),
+                changes.rules(),
                 namespace,
                 "",
                 mapped.without(MappingType.NAMESPACE, MappingType.NODE));
         return release == null ? options : ReleaseScope.select(source, options, release);
-    }
-
-    private Mappings mappings() {
-        return Mappings.parse(mappings.stream()
-                .flatMap(word -> {
-                    if (!word.startsWith(VELERO_FILE)) {
-                        return Stream.of(word);
-                    }
-                    String file = word.substring(VELERO_FILE.length());
-                    return VeleroMappings.read(file, read(Path.of(file))).stream();
-                })
-                .toList());
     }
 
     /** Namespaces and nodes also have options of their own. */
@@ -260,31 +231,5 @@ final class PlanOptions {
         return pairs.stream()
                 .map(word -> word.substring(0, word.indexOf('=')))
                 .collect(Collectors.toMap(Function.identity(), mapping::map));
-    }
-
-    private String rules() {
-        Path file = modifiers;
-        if (file == null) {
-            return "";
-        }
-        String text = read(file);
-        if (text.isBlank()) {
-            // In a plan an empty text means that there are no rules.
-            throw new Problem(ExitCode.USAGE, RestoreCommandMessage.RESTORE_MODIFIERS_EMPTY, file);
-        }
-        return text;
-    }
-
-    private static String read(Path file) {
-        try {
-            return UserText.read(file, MOST_BYTES_OF_RULES, ExitCode.USAGE);
-        } catch (IOException e) {
-            throw new Problem(
-                    e,
-                    ExitCode.FAILED,
-                    RestoreCommandMessage.RESTORE_MODIFIERS_UNREADABLE,
-                    file,
-                    FileFailure.reason(e));
-        }
     }
 }

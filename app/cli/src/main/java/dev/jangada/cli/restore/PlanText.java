@@ -18,6 +18,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.RestoreArguments;
+import dev.jangada.problem.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,16 +57,33 @@ final class PlanText {
      * @param showAll whether every entry is listed
      */
     PlanText(Terminal terminal, RestoreRun run, boolean showAll) {
+        this(terminal, run.plan(), run.incomplete(), run.isOfItself(), showAll);
+    }
+
+    private PlanText(Terminal terminal, Plan plan, List<String> incomplete, boolean ofItself, boolean showAll) {
         this.terminal = terminal;
-        this.plan = run.plan();
-        this.incomplete = run.incomplete();
-        this.ofItself = run.isOfItself();
+        this.plan = plan;
+        this.incomplete = incomplete;
+        this.ofItself = ofItself;
         this.showAll = showAll;
         this.consequences = new ConsequenceSummary(plan, ConsequenceText.maxObjects(showAll));
     }
 
     void print() {
         printHeader();
+        printEntries(Set.of());
+        printNotes(Set.of());
+        printSummary();
+    }
+
+    /** Prints the objects of a plan that is a part of another one, without some consequences and notes. */
+    static void printPart(Terminal terminal, Plan plan, boolean showAll, Set<Message> omitted) {
+        var text = new PlanText(terminal, plan, List.of(), /* ofItself= */ false, showAll);
+        text.printEntries(omitted);
+        text.printNotes(omitted);
+    }
+
+    private void printEntries(Set<Message> omitted) {
         List<Section> sections = Stream.of(Action.CANNOT, Action.CREATE, Action.CHANGE, Action.DELETE, Action.SKIP)
                 .map(action -> new Section(terminal, action))
                 .toList();
@@ -102,10 +120,13 @@ final class PlanText {
         printSkipped();
         DataText.printPlan(terminal, withData, showAll);
         // What needs a decision is next to the question, however long the plan is.
-        ConsequenceText.print(terminal, consequences.groups(), hasHeadings);
+        ConsequenceText.print(
+                terminal,
+                consequences.groups().stream()
+                        .filter(group -> !omitted.contains(group.type()))
+                        .toList(),
+                hasHeadings);
         printGrants();
-        printNotes();
-        printSummary();
     }
 
     /** Every right that the plan grants, however many there are; first those that amount to cluster-admin. */
@@ -182,9 +203,10 @@ final class PlanText {
         }
     }
 
-    private void printNotes() {
+    private void printNotes(Set<Message> omitted) {
         PlanHeader header = plan.header();
         header.notes().stream()
+                .filter(note -> !omitted.contains(note.message()))
                 .filter(note ->
                         !note.message().concernsLaterUse() && !note.message().isAboutDump() && !isOrigin(note))
                 // Only another cluster is likely to lack the cluster-scoped objects of the source.

@@ -23,6 +23,10 @@ interface RestoreOutput extends AutoCloseable {
         @Mixin
         private OutputOption format = new OutputOption();
 
+        boolean showsAll() {
+            return showAll;
+        }
+
         boolean isJson() {
             return format.isJson();
         }

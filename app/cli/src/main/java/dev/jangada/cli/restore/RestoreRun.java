@@ -2,7 +2,6 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.RepositoryAccessOptions;
-import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.FailureReport;
@@ -16,17 +15,13 @@ import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
-import dev.jangada.kube.model.order.Wave;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ApplyRestore;
 import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.restore.ReadinessResult;
@@ -41,7 +36,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -322,7 +316,7 @@ record RestoreRun(
         try (Progress progress = output.progress()) {
             progress.expect(plan().header().writes() - doneBefore());
             progress.stage(terminal.text(RestoreCommandMessage.RESTORE_SAVING));
-            result = apply.run(resume, options.waitForVolumes, listener(progress));
+            result = apply.run(resume, options.waitForVolumes, new RestoreProgressLine(terminal, progress));
             objects = progress.objects();
         } catch (CancellationException | Problem e) {
             if (!Interruption.caused(e)) {
@@ -360,47 +354,6 @@ record RestoreRun(
                         problem -> jangada.terminal().note(RestoreCommandMessage.RESTORE_EVIDENCE_NOT_KEPT, problem));
     }
 
-    private RestoreListener listener(Progress progress) {
-        Supplier<ByteProgress> saving =
-                once(() -> progress.flow(jangada.terminal().text(RestoreCommandMessage.RESTORE_SAVING_DATA)));
-        Supplier<ByteProgress> writing =
-                once(() -> progress.flow(jangada.terminal().text(RestoreCommandMessage.RESTORE_WRITING_DATA)));
-        return new RestoreListener() {
-            @Override
-            public void onDataSaved(long bytes, long total) {
-                saving.get().at(bytes, total);
-            }
-
-            @Override
-            public void onDataWritten(long bytes, long total) {
-                writing.get().at(bytes, total);
-            }
-
-            @Override
-            public void onWave(Wave wave) {
-                progress.stage(stage(wave));
-            }
-
-            @Override
-            public void onWait(Reason what) {
-                if (!jangada.terminal().isQuiet()) {
-                    progress.waiting(
-                            Terminal.printable(what.in(jangada.terminal().locale())));
-                }
-            }
-
-            @Override
-            public void onResult(Outcome outcome) {
-                progress.step();
-            }
-        };
-    }
-
-    private static Supplier<ByteProgress> once(Supplier<ByteProgress> start) {
-        var started = new ConcurrentHashMap<Boolean, ByteProgress>();
-        return () -> started.computeIfAbsent(true, _ -> start.get());
-    }
-
     /** How many objects earlier executions of this restore have dealt with. */
     private long doneBefore() {
         RestoreReport before = RestoreReport.of(folder());
@@ -408,10 +361,6 @@ record RestoreRun(
                 .filter(outcome -> outcome != Outcome.FAILED)
                 .mapToLong(before::count)
                 .sum();
-    }
-
-    private String stage(Wave wave) {
-        return jangada.terminal().text(ApplyMessage.of(wave));
     }
 
     @Override

@@ -16,7 +16,6 @@ import dev.jangada.filetree.remote.User;
 import dev.jangada.filetree.tar.PosixAcl;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.format.Node;
-import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.NodeType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +42,7 @@ final class DirectoryRestore implements AutoCloseable {
     private final ByteProgress progress;
     private final DirectoryChanges changes;
     private final ExcludedPaths neverDeleted;
+    private final UntouchedFiles untouched;
     private final LostOwners lostOwners = new LostOwners();
     private final Tally tally = new Tally();
     private final HardLinks links = new HardLinks();
@@ -66,7 +66,9 @@ final class DirectoryRestore implements AutoCloseable {
             RemoteDirectory remote,
             DirectoryChanges changes,
             Transfer transfer,
-            ExcludedPaths neverDeleted) {
+            ExcludedPaths neverDeleted,
+            Optional<WrittenTree> earlier) {
+        this.untouched = new UntouchedFiles(earlier);
         this.neverDeleted = neverDeleted;
         this.changes = changes;
         this.selection = selection;
@@ -180,8 +182,9 @@ final class DirectoryRestore implements AutoCloseable {
             found = Optional.empty();
         }
         // Directories are always written, because changes in them alter their times.
-        boolean differs =
-                entry.isDirectory() || found.filter(entry::isSameVersion).isEmpty();
+        boolean differs = entry.isDirectory()
+                || found.filter(there -> entry.isSameVersion(there) || untouched.has(entry, there))
+                        .isEmpty();
         Optional<HardLinks.First> first = links.first(entry, differs);
         boolean isWritten = differs || first.filter(HardLinks.First::isWritten).isPresent();
         Entry planned = isWritten ? entry : entry.with(Entry.State.SKIPPED);
@@ -296,10 +299,15 @@ final class DirectoryRestore implements AutoCloseable {
     }
 
     private static boolean hasSameMetadata(Node node, Node found) {
-        NodeAttributes one = node.attributes();
-        NodeAttributes other = found.attributes();
-        return (one.permissions() == other.permissions() || node.type() == NodeType.SYMLINK)
-                && Duration.between(one.modified(), other.modified()).abs().compareTo(TIME_TOLERANCE) <= 0;
+        return (node.attributes().permissions() == found.attributes().permissions() || node.type() == NodeType.SYMLINK)
+                && hasSameTime(node, found);
+    }
+
+    static boolean hasSameTime(Node node, Node found) {
+        return Duration.between(node.attributes().modified(), found.attributes().modified())
+                        .abs()
+                        .compareTo(TIME_TOLERANCE)
+                <= 0;
     }
 
     private static boolean keptAttributes(Node node, RemoteDirectory.Extraction extraction) {

@@ -17,6 +17,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -63,6 +64,12 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
      * @param neverDeleted paths that get what the backup has, and also keep what it does not have
      */
     public RestoredTree toDirectory(HostDirectory target, Existing existing, ExcludedPaths neverDeleted) {
+        return toDirectory(target, existing, neverDeleted, Optional.empty());
+    }
+
+    /** As {@link #toDirectory(HostDirectory, Existing, ExcludedPaths)}, and keeps what an earlier restore has made right already. */
+    public RestoredTree toDirectory(
+            HostDirectory target, Existing existing, ExcludedPaths neverDeleted, Optional<WrittenTree> earlier) {
         if (tree.root().type() != NodeType.DIRECTORY) {
             throw new Problem(ExitCode.USAGE, TreeMessage.BACKUP_IS_FILE);
         }
@@ -79,8 +86,8 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
         try (DirectoryChanges changes = squashedUid.isPresent()
                         ? new ChangesAsOwners(remote, squashedUid.getAsInt(), transfer.scratch())
                         : new ChangesAsRoot(remote, transfer.scratch());
-                var restore =
-                        new DirectoryRestore(selection, new FileData(tree), remote, changes, transfer, neverDeleted)) {
+                var restore = new DirectoryRestore(
+                        selection, new FileData(tree), remote, changes, transfer, neverDeleted, earlier)) {
             return restore.run();
         }
     }

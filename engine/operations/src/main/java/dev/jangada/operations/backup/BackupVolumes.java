@@ -30,6 +30,8 @@ import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.plan.VolumePlanner;
 import dev.jangada.volumes.plan.VolumeSurvey;
+import dev.jangada.volumes.restore.LaterWrites;
+import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
@@ -94,6 +96,23 @@ public final class BackupVolumes {
                 Optional.empty(),
                 Optional.empty(),
                 (api, nodes) -> VolumeSurvey.unseen(VolumePlanner.plan(api, nodes, options(api))));
+    }
+
+    /**
+     * What has changed in the volumes that an operation has written.
+     *
+     * @throws Problem as {@link #plan}
+     */
+    public List<LaterWrites> writesAfter(WrittenVolumes written) {
+        return connected(Optional.empty(), Optional.empty(), (api, nodes) -> {
+            VolumeOptions options = options(api);
+            return VolumePlanner.plan(api, nodes, options).copies().stream()
+                    .flatMap(copy -> written
+                            .find(copy.volume().uid())
+                            .map(write -> LaterWrites.of(copy, write, nodes, options.system(), transfer()))
+                            .stream())
+                    .toList();
+        });
     }
 
     private VolumeSurvey survey(VolumeApi api, NodeHosts nodes, boolean withSizes) {

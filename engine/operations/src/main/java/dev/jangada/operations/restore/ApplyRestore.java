@@ -4,7 +4,6 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.DataResult;
 import dev.jangada.kube.cluster.restore.Outcome;
@@ -21,6 +20,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,13 +30,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies a planned restore. If its source is a backup, an audit record is stored in the repository of that backup. */
 public final class ApplyRestore {
-
-    private static final Backoff READINESS_POLLING = Backoff.doubling(Duration.ofMillis(250), Duration.ofSeconds(2));
 
     /**
      * The result of one execution; a resumed restore has several.
@@ -106,8 +105,8 @@ public final class ApplyRestore {
         // A plan that only overwrites a volume has no backup open as its source.
         try (Repository own = origin.isEmpty() ? cluster.repository().open() : null) {
             Repository repository = own == null ? origin.orElseThrow().repository() : own;
-            try (DataSession data =
-                    DataSession.open(cluster, repository, restore.folder().id(), restore.liveTarget(), files)) {
+            try (DataSession data = DataSession.open(
+                    cluster, repository, restore.folder().id(), restore.liveTarget(), files, Optional.empty())) {
                 return run(
                         resume,
                         volumeTimeout,
@@ -115,6 +114,29 @@ public final class ApplyRestore {
                         Optional.of(data.access()),
                         origin.or(() -> backupOf(repository, data.first())));
             }
+        }
+    }
+
+    /**
+     * Applies a plan as a step of a longer operation, without an audit record.
+     *
+     * @param repository has the volume backups; it need not be that of the cluster
+     * @param written what the earlier steps have written to the volumes
+     * @throws Problem if it cannot go on
+     */
+    public RestoreReport runAsStep(
+            Supplier<Repository> repository, WrittenVolumes written, Duration volumeTimeout, RestoreListener listener) {
+        List<StoredData> files = DataSession.files(restore.plan());
+        String id = restore.folder().id();
+        try (DataSession data = files.isEmpty()
+                ? null
+                : DataSession.open(cluster, repository.get(), id, restore.liveTarget(), files, Optional.of(written))) {
+            return restore.apply(
+                    cluster.tool(),
+                    id,
+                    volumeTimeout,
+                    listener,
+                    Optional.ofNullable(data).map(DataSession::access));
         }
     }
 
@@ -192,17 +214,7 @@ public final class ApplyRestore {
      * @param onWait called once, before the first pause
      */
     public ReadinessResult awaitReadiness(Duration timeout, Runnable onWait) {
-        var check = new ReadinessCheck(restore.plan());
-        ReadinessResult result = ReadinessResult.of(check, restore.target());
-        if (timeout.isPositive() && !result.isReady()) {
-            onWait.run();
-            Backoff.Pauses pauses = READINESS_POLLING.withLimit(timeout).start();
-            while (!result.isReady() && !pauses.isOver()) {
-                pauses.sleep();
-                result = ReadinessResult.of(check, restore.target());
-            }
-        }
-        return result;
+        return ReadinessResult.await(new ReadinessCheck(restore.plan()), restore.target(), timeout, onWait);
     }
 
     private static Evidence.Verdict verdict(RestoreReport report, Optional<Problem> stopped) {

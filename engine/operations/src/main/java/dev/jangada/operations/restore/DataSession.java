@@ -10,6 +10,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
@@ -44,7 +45,12 @@ record DataSession(NodeVolumes access, VolumeBackup first, TargetNodes nodes) im
      * @throws Problem if the repository lacks one of the files, or no hosts are configured
      */
     static DataSession open(
-            Cluster cluster, Repository repository, String restore, LiveSource target, List<StoredData> files) {
+            Cluster cluster,
+            Repository repository,
+            String restore,
+            LiveSource target,
+            List<StoredData> files,
+            Optional<WrittenVolumes> written) {
         var store = new VolumeStore(repository);
         VolumeCatalog all = store.catalog(Optional.empty());
         List<VolumeBackup> backups =
@@ -56,8 +62,9 @@ record DataSession(NodeVolumes access, VolumeBackup first, TargetNodes nodes) im
                         .toList(),
                 List.of());
         VolumeSettings settings = cluster.settings().volumes();
-        NodeVolumes.Storage storage =
-                RestoreStorage.of(cluster, store, catalog, Origin.undo(name, restore, cluster.tool()));
+        NodeVolumes.Storage storage = RestoreStorage.of(
+                        cluster, store, catalog, Origin.undo(name, restore, cluster.tool()))
+                .with(written);
         var nodes = new TargetNodes(cluster, target, Optional.of(repository));
         nodes.requireJobs();
         var system = new SystemDirectories(settings.allowHostPaths());

@@ -1,5 +1,6 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.readiness.Readiness;
@@ -36,6 +37,26 @@ public sealed interface ReadinessResult {
         } catch (Problem problem) {
             return new Unknown(problem);
         }
+    }
+
+    /**
+     * Checks a cluster, and polls until all is ready or the timeout is over.
+     *
+     * @param onWait called once, before the first pause
+     */
+    static ReadinessResult await(ReadinessCheck check, ObjectSource cluster, Duration timeout, Runnable onWait) {
+        ReadinessResult result = of(check, cluster);
+        if (timeout.isPositive() && !result.isReady()) {
+            onWait.run();
+            Backoff.Pauses pauses = Backoff.doubling(Duration.ofMillis(250), Duration.ofSeconds(2))
+                    .withLimit(timeout)
+                    .start();
+            while (!result.isReady() && !pauses.isOver()) {
+                pauses.sleep();
+                result = of(check, cluster);
+            }
+        }
+        return result;
     }
 
     /**

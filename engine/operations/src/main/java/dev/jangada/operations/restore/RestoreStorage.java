@@ -10,6 +10,7 @@ import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
+import java.util.Optional;
 
 /** How restores and recoveries move volume data. */
 public final class RestoreStorage {
@@ -29,7 +30,8 @@ public final class RestoreStorage {
                 undo,
                 transfer(cluster),
                 ExcludedPaths.of(cluster.settings().volumes().excludePaths()),
-                cluster.notices()::warn);
+                cluster.notices()::warn,
+                Optional.empty());
     }
 
     /** A restore is urgent, so the bandwidth limit of backups does not apply. */

@@ -31,7 +31,7 @@ public final class RestoreTransform {
      *
      * @throws Problem if a mapping contradicts itself, or the rules cannot be understood
      */
-    static Transform of(RestoreOptions options, ObjectSource source) {
+    public static Transform of(RestoreOptions options, ObjectSource source) {
         var steps = new ArrayList<Transform>();
         modifiers(options, source).ifPresent(steps::add);
         if (!options.mappings().equals(Mappings.NONE)) {

@@ -56,7 +56,7 @@ public final class TargetNodes implements AutoCloseable {
      * Why no volume data can be written to a cluster; empty if a configured host has proved to be one of its nodes. Jobs run in the target
      * itself, and planning must not create one: see {@link #requireJobs}.
      */
-    static Optional<Reason> obstacle(Cluster cluster, LiveSource target) {
+    public static Optional<Reason> obstacle(Cluster cluster, LiveSource target) {
         if (JobNodes.of(cluster).isPresent()) {
             return Optional.empty();
         }

@@ -34,6 +34,7 @@ import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -57,6 +58,7 @@ public final class NodeVolumes implements VolumeAccess {
      * @param undo the origin of the copies that are made before volumes are overwritten
      * @param excluded the patterns of the settings
      * @param warnings receives what was not restored exactly
+     * @param written empty if no file of an earlier restore is trusted, as after a disk fault
      */
     public record Storage(
             VolumeStore store,
@@ -64,7 +66,14 @@ public final class NodeVolumes implements VolumeAccess {
             Origin undo,
             Transfer transfer,
             ExcludedPaths excluded,
-            Consumer<Problem> warnings) {}
+            Consumer<Problem> warnings,
+            Optional<WrittenVolumes> written) {
+
+        /** The same storage, with which a volume gets only what differs from its last write. */
+        public Storage with(Optional<WrittenVolumes> earlier) {
+            return new Storage(store, catalog, undo, transfer, excluded, warnings, earlier);
+        }
+    }
 
     /**
      * Makes no request yet.

@@ -6,6 +6,7 @@ import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
+import dev.jangada.filetree.restore.WrittenTree;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.kube.cluster.restore.StoredData;
@@ -162,10 +163,14 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
                     backup.isUndoCopy() || paths.stream().anyMatch(DatabasePaths::isJournal)
                             ? TreeRestore.Existing.REVERT
                             : TreeRestore.Existing.REPLACE,
-                    excludedNow());
+                    excludedNow(),
+                    earlierWrite());
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
             NodeVolumes.warnings(restored, volume.name()).forEach(storage.warnings());
+            storage.written()
+                    .ifPresent(written -> written.put(
+                            volume.uid(), new WrittenVolumes.Write(files.id(), newestChange(task.location()))));
 
             if (paths.isEmpty() && isSetUpByHand()) {
                 var _ = path.host().root().output(Command.of("rm", "-f", "--", mark()));
@@ -173,6 +178,23 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }
+    }
+
+    /** Empty if retention has removed its backup meanwhile. */
+    private Optional<WrittenTree> earlierWrite() {
+        return storage.written()
+                .flatMap(written -> written.find(volume.uid()))
+                .flatMap(write -> storage.catalog().all().stream()
+                        .filter(backup -> backup.id().toString().equals(write.backup()))
+                        .findFirst()
+                        .flatMap(backup -> storage.store().content(backup).data())
+                        .map(tree -> new WrittenTree(tree, write.newestChange())));
+    }
+
+    private Instant newestChange(VolumeLocation location) {
+        return location.isBlock()
+                ? Instant.EPOCH
+                : WrittenTree.newestChange(location.directory(path.host().root()), storage.transfer());
     }
 
     private VolumeLocation data(ExcludedPaths excluded) {

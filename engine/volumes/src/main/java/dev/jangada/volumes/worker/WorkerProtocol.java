@@ -1,5 +1,6 @@
 package dev.jangada.volumes.worker;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
@@ -16,6 +17,7 @@ import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
+import dev.jangada.filetree.restore.WrittenTree;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Nature;
@@ -35,6 +37,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -96,20 +99,42 @@ public final class WorkerProtocol {
             }
         }
 
+        /** @param earlier omitted if there is none, because the workers of earlier releases refuse the field */
         record Restore(
                 VolumeLocation location,
                 Node root,
                 List<String> paths,
                 TreeRestore.Existing existing,
-                ExcludedPaths neverDeleted)
+                ExcludedPaths neverDeleted,
+
+                @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+                Earlier earlier)
                 implements Request {
             public static Restore of(RestoreTask task) {
                 return new Restore(
-                        task.location(), task.tree().root(), task.paths(), task.existing(), task.neverDeleted());
+                        task.location(),
+                        task.tree().root(),
+                        task.paths(),
+                        task.existing(),
+                        task.neverDeleted(),
+                        task.earlier()
+                                .map(written -> new Earlier(
+                                        written.tree().root(),
+                                        written.newestChange().toString()))
+                                .orElse(null));
             }
 
             RestoreTask in(Repository repository) {
-                return new RestoreTask(location, new StoredTree(repository, root), paths, existing, neverDeleted);
+                return new RestoreTask(
+                        location,
+                        new StoredTree(repository, root),
+                        paths,
+                        existing,
+                        neverDeleted,
+                        Optional.ofNullable(earlier)
+                                .map(written -> new WrittenTree(
+                                        new StoredTree(repository, written.root()),
+                                        Instant.parse(written.newestChange()))));
             }
         }
     }
@@ -156,6 +181,9 @@ public final class WorkerProtocol {
             }
         }
     }
+
+    /** A {@link WrittenTree} without its repository. */
+    record Earlier(Node root, String newestChange) {}
 
     /** A {@link Remark} as workers of all releases send it. */
     record SentRemark(String code, String english, String portuguese) {}

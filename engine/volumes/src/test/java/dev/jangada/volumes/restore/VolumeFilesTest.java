@@ -228,7 +228,8 @@ final class VolumeFilesTest {
                 ExcludedPaths.NONE,
                 warning -> {
                     throw warning;
-                });
+                },
+                Optional.empty());
         return new VolumeFiles(storage, at(path), pvc, VOLUME);
     }
 

@@ -128,7 +128,7 @@ final class WorkerTest {
                     open,
                     new Request.Capture(at(volume), "data", tree.node(), tree.fingerprint(), null, 0),
                     new Request.Restore(
-                            at(target), tree.node(), List.of(), TreeRestore.Existing.REPLACE, ExcludedPaths.NONE),
+                            at(target), tree.node(), List.of(), TreeRestore.Existing.REPLACE, ExcludedPaths.NONE, null),
                     new Request.Capture(at(folder.resolve("missing")), "data", null, "", null, 0));
 
             assertThat(first.storedElsewhere()).isPositive();

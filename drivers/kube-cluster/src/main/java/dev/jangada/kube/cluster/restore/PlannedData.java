@@ -37,8 +37,14 @@ public record PlannedData(
      *
      * @param pvc the PVC before the restore; that of the backup if there is none; for an undo, the one that returns
      * @param storageClass the class of the new volume; empty if nothing can provision one
+     * @param node where the new volume must be; empty for any
      */
-    public record Replacement(JsonNode pvc, String storageClass) {
+    public record Replacement(JsonNode pvc, String storageClass, String node) {
+
+        /** A replacement on any node. */
+        public Replacement(JsonNode pvc, String storageClass) {
+            this(pvc, storageClass, "");
+        }
 
         public String volumeName() {
             return pvc.at("/spec/volumeName").asText("");
@@ -64,6 +70,10 @@ public record PlannedData(
         RESERVE("reserve"),
         /** There are no files: it undoes one of the last three. */
         PREVIOUS_VOLUME("previous-volume"),
+        /** Into a new volume, which stays with its temporary PVC while the workloads run. A later plan with the same ID continues with it. */
+        PREPARE("prepare"),
+        /** As {@link #REPLACE}, but the workloads are stopped already. It fails if one is started, because its writes would be lost. */
+        MOVE("move"),
         /** Nowhere, because the volume still exists. */
         KEPT("kept");
 
@@ -110,6 +120,7 @@ public record PlannedData(
         paths.forEach(path -> json.withArrayProperty("paths").add(path));
         replacement.ifPresent(
                 found -> json.put("storageClass", found.storageClass).set("pvc", found.pvc));
+        replacement.filter(found -> !found.node.isEmpty()).ifPresent(found -> json.put("node", found.node));
         if (isForRealPvc) {
             json.put("forRealPvc", true);
         }
@@ -124,7 +135,9 @@ public record PlannedData(
                 json.path("savesCurrent").asBoolean(),
                 json.path("forRealPvc").asBoolean(),
                 Optional.ofNullable(json.get("pvc"))
-                        .map(pvc ->
-                                new Replacement(pvc, json.path("storageClass").asText())));
+                        .map(pvc -> new Replacement(
+                                pvc,
+                                json.path("storageClass").asText(),
+                                json.path("node").asText())));
     }
 }

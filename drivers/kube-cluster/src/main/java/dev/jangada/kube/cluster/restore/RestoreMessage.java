@@ -148,6 +148,8 @@ public enum RestoreMessage implements Message, Coded {
     DATA_LOSS_UNKNOWN("data-loss-unknown"),
     DATA_NO_PROVISIONER("data-no-provisioner"),
     NO_SUCH_CLASS("no-such-class"),
+    NO_SUCH_NODE("no-such-node"),
+    CLASS_HAS_ONE_VOLUME("class-has-one-volume"),
     NO_PVC_SELECTED("no-pvc-selected"),
     DATA_NO_BACKUP("data-no-backup"),
     DATA_WITHOUT_BACKUP("data-without-backup"),

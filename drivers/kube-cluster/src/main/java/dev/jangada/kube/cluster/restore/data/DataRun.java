@@ -190,6 +190,7 @@ public final class DataRun {
             if (entry.writesData()
                     && entry.data().orElseThrow().paths().isEmpty()
                     && !entry.has(PlannedData.Use.RESERVE)
+                    && !entry.has(PlannedData.Use.PREPARE)
                     && progress.isDone(number)
                     && progress.dataStep(number, DataStep.KEPT).isEmpty()
                     && progress.dataStep(number, DataStep.HOOKS_RUN).isEmpty()) {

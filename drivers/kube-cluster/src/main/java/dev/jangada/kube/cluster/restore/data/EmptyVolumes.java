@@ -65,9 +65,10 @@ final class EmptyVolumes {
                 objects.volume(DataMarks.volumeName(pvc)).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
         var name = TextNode.valueOf(volume.name());
         boolean hasBegun = run.journal
-                .progress()
-                .dataStep(claim.number(), DataStep.WRITING)
-                .equals(Optional.of(name));
+                        .progress()
+                        .dataStep(claim.number(), DataStep.WRITING)
+                        .equals(Optional.of(name))
+                || DataMarks.incompleteSince(volume).equals(run.id);
         SharedStorage.Neighbours neighbours = shared.of(volume, List.of(), node);
         Optional<Reason> obstacle = neighbours.obstacle();
         if (!hasBegun && neighbours.incomplete().isPresent()) {

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Outcome;
+import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.data.VolumeFiller.Claim;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
@@ -215,6 +216,10 @@ final class HeldPvcs {
      */
     void handOver(Claim claim) {
         String volume = writtenVolume(claim).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
+        if (claim.data().use() == PlannedData.Use.PREPARE) {
+            run.journal.writeResult(EntryResult.done(claim.number(), Outcome.CHANGED, claim.original(), List.of()));
+            return;
+        }
         if (claim.onlyReserves()) {
             objects.updateVolume(volume, tree -> ReservedVolumes.mark(tree, claim.key(), run.id));
             objects.find(temporary(claim)).ifPresent(pvc -> objects.delete(pvc, DataRun.DELETION_TIMEOUT));

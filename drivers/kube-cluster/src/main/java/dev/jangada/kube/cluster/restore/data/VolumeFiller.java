@@ -1,5 +1,6 @@
 package dev.jangada.kube.cluster.restore.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Workers;
@@ -346,8 +347,14 @@ public final class VolumeFiller {
     private Placement placement(Group group) {
         return group.claims.stream()
                 .flatMap(claim -> run.journal.progress().dataStep(claim.number(), DataStep.NODE).stream())
+                .map(JsonNode::asText)
                 .findFirst()
-                .map(node -> group.placement.on(node.asText()))
+                .or(() -> group.claims.stream()
+                        .flatMap(claim -> claim.data().replacement().stream())
+                        .map(PlannedData.Replacement::node)
+                        .filter(node -> !node.isEmpty())
+                        .findFirst())
+                .map(group.placement::on)
                 .orElse(group.placement);
     }
 

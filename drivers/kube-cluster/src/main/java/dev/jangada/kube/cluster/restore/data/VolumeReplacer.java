@@ -115,6 +115,7 @@ public final class VolumeReplacer {
         var stopping = new ArrayList<Part>();
         forEach(all, part -> {
             if (losesVolume(part)) {
+                requireNotMovedInUse(part);
                 part.inPlace.findUsers();
                 part.inPlace.stop();
                 stopping.add(part);
@@ -148,7 +149,7 @@ public final class VolumeReplacer {
             return part.entry.has(ConsequenceType.VOLUME_RETURNS)
                     && part.swap.planned().isPresent();
         }
-        return part.swap.planned().isPresent();
+        return !part.entry.has(PlannedData.Use.PREPARE) && part.swap.planned().isPresent();
     }
 
     /** Does a step for those of some parts that are open, and records its failures. */
@@ -281,6 +282,7 @@ public final class VolumeReplacer {
 
     /** GitOps may have started a workload during the fill. If its Pod runs, the old volume is not lost after all. */
     private void stopAgain(Part part, String volume) {
+        requireNotMovedInUse(part);
         for (KubeObject pod : VolumeUsers.pods(objects.target().source(), part.entry.target())) {
             if (part.entry.has(PlannedData.Use.IF_LOST)
                     && pod.tree().at("/status/phase").asText().equals("Running")) {
@@ -292,6 +294,16 @@ public final class VolumeReplacer {
         part.inPlace.findUsers();
         part.inPlace.stop();
         part.inPlace.awaitStopped();
+    }
+
+    private void requireNotMovedInUse(Part part) {
+        if (part.entry.has(PlannedData.Use.MOVE)) {
+            VolumeUsers.of(objects.target().source(), part.entry.target()).running().stream()
+                    .findFirst()
+                    .ifPresent(user -> {
+                        throw VolumeOverwriter.cameBack(user);
+                    });
+        }
     }
 
     private void swapBack(Part part) {

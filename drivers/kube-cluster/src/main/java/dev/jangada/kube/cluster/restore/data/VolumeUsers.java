@@ -93,7 +93,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
                         && !DataMarks.isHelper(pod));
     }
 
-    private static boolean isFinishedJob(JsonNode workload) {
+    static boolean isFinishedJob(JsonNode workload) {
         return workload.path("kind").asText().equals("Job")
                 && workload.at("/status/conditions")
                         .valueStream()

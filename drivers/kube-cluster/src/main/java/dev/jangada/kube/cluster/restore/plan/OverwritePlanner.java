@@ -31,6 +31,7 @@ import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -200,7 +201,7 @@ public final class OverwritePlanner {
                 return cannot(from, pvc, obstacle.get());
             }
             consequences.add(new Consequence(overwriting(data), pvc.key(), String.join(", ", data.paths())));
-            users.toStop().forEach(workload -> consequences.addAll(ofStopping(users, workload)));
+            users.toStop().forEach(workload -> consequences.addAll(ofStoppingForData(workload)));
             neighbours.ifPresent(found -> consequences.addAll(found.sharers()));
         }
         return builder(Action.CHANGE, from, pvc)
@@ -219,15 +220,23 @@ public final class OverwritePlanner {
     /** What happens to the users of a PVC that is created again. */
     List<Consequence> ofSwapping(VolumeUsers users) {
         return Stream.concat(
-                        users.toStop().stream().flatMap(workload -> ofStopping(users, workload).stream()),
+                        users.toStop().stream().flatMap(workload -> ofStoppingForData(workload).stream()),
                         VolumeUsers.endedPods(target.source(), users.pvc()).stream()
                                 .map(pod -> new Consequence(ConsequenceType.ENDED_POD_DELETED, pod.key(), "")))
                 .toList();
     }
 
-    private List<Consequence> ofStopping(VolumeUsers users, KubeObject workload) {
+    private List<Consequence> ofStoppingForData(KubeObject workload) {
+        return Stream.concat(
+                        Stream.of(new Consequence(ConsequenceType.STOPPED_FOR_DATA, workload.key(), "")),
+                        ofStopping(workload).stream())
+                .toList();
+    }
+
+    /** What the user must know before a workload is stopped, such as a GitOps tool that will start it again. */
+    public List<Consequence> ofStopping(KubeObject workload) {
         ObjectNode stopped = workload.tree();
-        users.stop(stopped);
+        WorkloadSuspension.stopAll().apply(workload.key(), stopped);
         PlanEntry write = builder(Action.CHANGE, workload.key(), workload)
                 .updateStrategy(Optional.of(UpdateStrategy.REPLACE))
                 .build();
@@ -235,9 +244,8 @@ public final class OverwritePlanner {
                         target, OPTIONS, ConsequenceAnalyzer.Origin.SAME_CLUSTER, _ -> true)
                 .analyze(write, Optional.of(workload), stopped, Optional.empty())
                 .consequences();
-        return Stream.concat(
-                        Stream.of(new Consequence(ConsequenceType.STOPPED_FOR_DATA, workload.key(), "")),
-                        all.stream().filter(consequence -> NOTABLE.contains(consequence.type())))
+        return all.stream()
+                .filter(consequence -> NOTABLE.contains(consequence.type()))
                 .toList();
     }
 

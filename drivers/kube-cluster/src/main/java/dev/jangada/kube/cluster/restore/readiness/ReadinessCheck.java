@@ -17,6 +17,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +70,14 @@ public final class ReadinessCheck {
                 objects.computeIfAbsent(kind, _ -> new TreeSet<>()).add(entry.target());
             }
         });
+    }
+
+    /** A check of some objects. */
+    public ReadinessCheck(Collection<ObjectKey> keys) {
+        keys.stream()
+                .filter(key -> CHECKED_KINDS.contains(key.groupKind()))
+                .forEach(key -> objects.computeIfAbsent(key.groupKind(), _ -> new TreeSet<>())
+                        .add(key));
     }
 
     /** Whether the plan has no workloads and no PVCs. */

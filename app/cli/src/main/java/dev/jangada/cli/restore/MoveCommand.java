@@ -1,0 +1,151 @@
+package dev.jangada.cli.restore;
+
+import dev.jangada.cli.access.BackupAccessOptions;
+import dev.jangada.cli.common.CommandMessage;
+import dev.jangada.cli.common.Confirmation;
+import dev.jangada.cli.common.DryRunOption;
+import dev.jangada.cli.common.DurationText;
+import dev.jangada.cli.common.FailureReport;
+import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.move.Move;
+import dev.jangada.operations.move.MovePhase;
+import dev.jangada.operations.move.MoveRequest;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code jangada move}: moves an application to another cluster, or its volumes to another StorageClass or node. */
+@Command(name = "move")
+public final class MoveCommand implements Callable<Integer> {
+
+    private final Jangada jangada;
+
+    @Option(names = "--to", paramLabel = "CLUSTER", descriptionKey = "move.to")
+    @Nullable
+    private String target;
+
+    @Option(names = "--switch", descriptionKey = "move.switch")
+    private boolean switches;
+
+    @Option(names = "--back", descriptionKey = "move.back")
+    private boolean goesBack;
+
+    @Option(names = "--target-is-down", descriptionKey = "move.target-is-down")
+    private boolean isTargetDown;
+
+    @Option(names = "--allow-partial", descriptionKey = "move.allow-partial")
+    private boolean allowsPartial;
+
+    @Option(
+            names = "--wait-for-volumes",
+            paramLabel = "TIME",
+            converter = DurationText.OrSeconds.class,
+            descriptionKey = "restore.wait-for-volumes")
+    private Duration waitForVolumes = ApplyOptions.VOLUME_TIMEOUT;
+
+    @Option(
+            names = "--wait-for-pods",
+            paramLabel = "TIME",
+            converter = DurationText.OrSeconds.class,
+            descriptionKey = "move.wait-for-pods")
+    private Duration waitForPods = Duration.ofMinutes(10);
+
+    @Mixin
+    private ChangeOptions changes = new ChangeOptions();
+
+    @Mixin
+    private DryRunOption dryRun = new DryRunOption();
+
+    @Mixin
+    private RestoreOutput.Options output = new RestoreOutput.Options();
+
+    @Mixin
+    private BackupAccessOptions repository = new BackupAccessOptions();
+
+    /** The command of one process. */
+    public MoveCommand(Jangada jangada) {
+        this.jangada = jangada;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (switches && goesBack) {
+            throw new Problem(ExitCode.USAGE, RestoreCommandMessage.MOVE_SWITCH_OR_BACK);
+        }
+        if (isTargetDown && !goesBack) {
+            throw new Problem(ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--target-is-down", "--back");
+        }
+        var request = new MoveRequest(
+                jangada.globals().namespaces(), Optional.ofNullable(target), changes.mappings(), changes.rules());
+        try (Move move = Move.open(repository.cluster(jangada), request, jangada.globals()::otherCluster)) {
+            var view = new MoveView(jangada.terminal(), move, output);
+            try {
+                boolean isDone = goesBack ? goBack(move, view) : goOn(move, view);
+                return (isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
+            } catch (CancellationException | Problem e) {
+                if (!view.hasBegun()) {
+                    throw e;
+                }
+                int code = FailureReport.print(
+                        jangada.terminal(), e, jangada.globals().verbose());
+                view.afterFailure();
+                return code;
+            } finally {
+                view.finish();
+            }
+        }
+    }
+
+    private boolean goOn(Move move, MoveView view) {
+        Optional<MovePhase> phase = move.phase();
+        if (phase.filter(found -> !found.isSourceRunning()).isPresent()) {
+            if (switches && !dryRun.isOn() && phase.get() != MovePhase.MOVED) {
+                return view.result(move.switchOver(timeouts(), view));
+            }
+            view.state();
+            return phase.get() == MovePhase.MOVED;
+        }
+        view.plan(move.plan(allowsPartial), switches);
+        if (dryRun.isOn()) {
+            jangada.terminal().hint(CommandMessage.DRY_RUN);
+            return true;
+        }
+        Confirmation.require(
+                jangada,
+                switches ? RestoreCommandMessage.MOVE_ASK_SWITCH : RestoreCommandMessage.MOVE_ASK_COPY,
+                move.sourceName());
+        if (switches) {
+            return view.result(move.switchOver(timeouts(), view));
+        }
+        move.prepare(timeouts(), view);
+        view.state();
+        return true;
+    }
+
+    private boolean goBack(Move move, MoveView view) {
+        if (move.phase().filter(phase -> phase != MovePhase.RETURNED).isEmpty()) {
+            view.state();
+            return true;
+        }
+        view.planBack(move.mayTargetRun() && !isTargetDown ? move.laterWrites() : List.of());
+        if (dryRun.isOn()) {
+            jangada.terminal().hint(CommandMessage.DRY_RUN);
+            return true;
+        }
+        Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_BACK);
+        return view.result(move.goBack(isTargetDown, timeouts(), view));
+    }
+
+    private Move.Timeouts timeouts() {
+        return new Move.Timeouts(waitForVolumes, waitForPods);
+    }
+}

@@ -1,0 +1,340 @@
+package dev.jangada.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.kube.model.Json;
+import dev.jangada.lab.ChildJvm;
+import dev.jangada.lab.CommandResult;
+import dev.jangada.lab.storage.Postgres;
+import dev.jangada.lab.storage.Shop;
+import dev.jangada.lab.storage.VolumeLab;
+import dev.jangada.problem.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A Helm release with PostgreSQL moves between two kubeadm clusters with other Service ranges, classes and domains, and within each.
+ * {@code -Djangada.megabytes=5000} gives it more files.
+ */
+@Tag("lab")
+@Tag("root")
+@Tag("full")
+@Timeout(1800)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+final class MoveTest {
+
+    private static final String TO_NEW = " --to new --map storage-class:local-path=fast";
+    private static final String CHECKSUM = "find . -type f | sort | xargs md5sum | md5sum";
+    private static final Pattern STEP = Pattern.compile("(?m)^(Backing up|Copying|Writing|Stopping|Starting) ");
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Random random = new Random(Long.getLong("jangada.seed", 1));
+    private Path folder;
+    private VolumeLab source;
+    private VolumeLab target;
+    private Workstation user;
+
+    @BeforeAll
+    void setUp(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        source = VolumeLab.start(1);
+        target = VolumeLab.start(
+                options -> options.clusterConfiguration("networking: {serviceSubnet: 10.77.0.0/16}\n"), 0);
+        target.kubectl("delete", "storageclass", "local-path");
+        target.apply("default", """
+                apiVersion: storage.k8s.io/v1
+                kind: StorageClass
+                metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+                provisioner: rancher.io/local-path
+                volumeBindingMode: WaitForFirstConsumer
+                """);
+        Path hosts = Files.writeString(
+                folder.resolve("known_hosts"),
+                Files.readString(source.cluster().knownHosts())
+                        + Files.readString(target.cluster().knownHosts()));
+        user = new Workstation(folder.resolve("home"), source.cluster().privateKey(), hosts, "");
+        Files.copy(
+                target.cluster().privateKey(),
+                user.home().resolve(".ssh/id_ecdsa"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        for (VolumeLab lab : List.of(source, target)) {
+            lab.installPostgres();
+            String name = lab.equals(source) ? "old" : "new";
+            user.must("jangada setup --cluster %s --no-schedule --yes --kubeconfig %s -r %s"
+                    .formatted(name, lab.cluster().kubeconfig(), folder.resolve(name)));
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        Stream.of(source, target).filter(Objects::nonNull).forEach(VolumeLab::close);
+    }
+
+    @Test
+    void theCommandsOfTheManualLoseNoWrite() throws Exception {
+        List<String> page = Files.readAllLines(PageCommands.path("en", "move-cluster")).stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("jangada move "))
+                .map(line -> line + " --yes")
+                .toList();
+        Shop before = install("shop", Integer.getInteger("jangada.megabytes", 50));
+        Shop after = before.in(target);
+        target.apply("shop", "{apiVersion: v1, kind: Secret, metadata: {name: registry}}");
+        String tenants = ofOtherTenants();
+
+        user.must(page.get(0));
+        String written = onTargetNode("stat -c '%i %z' " + VolumeLab.LOCAL_PATH + "/*_shop_uploads*/file-2");
+        target.kubectl("label", "--namespace=shop", "service/web", "adjusted=here");
+        before.install("config=second");
+        before.uploads("rm file-1; echo more >>file-3; mkdir late; echo new >late/file");
+        String files = before.uploads(CHECKSUM);
+        long confirmed = whileWriting(before, () -> watchingBothSides("shop", () -> user.must(page.get(1))));
+
+        assertThat(confirmed).isPositive();
+        assertThat(rows(after)).isGreaterThanOrEqualTo(confirmed);
+        assertThat(after.database().orders()).isGreaterThanOrEqualTo(100);
+        assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
+        assertThat(onTargetNode("stat -c '%i %z' " + VolumeLab.LOCAL_PATH + "/*_shop_uploads*/file-2"))
+                .as("not written again")
+                .isEqualTo(written);
+        assertThat(target.kubectl("get", "--namespace=shop", "configmaps,secrets,services,ingresses", "--show-labels"))
+                .contains("configmap/second", "secret/registry", "adjusted=here", "10.77.", "shop.example.net")
+                .doesNotContain("configmap/first");
+        assertThat(ofOtherTenants()).isEqualTo(tenants);
+        assertThat(user.must(page.get(1))).contains("has moved to new");
+        after.install("class=fast,domain=example.net,config=second,replicas=2");
+
+        after.uploads("echo only here >late/other");
+        String back = watchingBothSides("shop", () -> user.must(page.get(2)));
+        assertThat(back).contains("shop/uploads: 1 changed file: late/other");
+        assertThat(before.uploads(CHECKSUM)).isEqualTo(files);
+        assertThat(rows(before)).isGreaterThanOrEqualTo(confirmed);
+
+        assertThat(user.must(page.get(1))).contains("will be overwritten");
+        assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
+        confirmed = whileWriting(after, () -> user.must(page.get(3)));
+        assertThat(rows(after)).isGreaterThanOrEqualTo(confirmed);
+        assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
+        assertThat(target.kubectl("get", "--namespace=shop", "pvc", "--output=jsonpath={..storageClassName}"))
+                .isEqualTo("local-volume local-volume");
+        for (String cluster : List.of("old", "new")) {
+            user.must("jangada backup create --cluster " + cluster);
+            assertThat(user.run("jangada status --cluster " + cluster).stdout())
+                    .doesNotContain("lacks its earlier files", "interrupted");
+        }
+    }
+
+    /** The steps of a switch that follows a copy are: back up, copy, stop, back up, copy, start. */
+    @Test
+    void killedAtAnyStepItContinuesOrGoesBack() throws Exception {
+        Shop before = install("killed", 20);
+        String move = "jangada move -n killed --cluster old --yes";
+        killAt(2, move + TO_NEW);
+        user.must(move);
+        for (int step = 2; step <= 6; step++) {
+            before.uploads("echo >step-" + step);
+            String files = before.uploads(CHECKSUM);
+            int at = step;
+            long confirmed = whileWriting(
+                    before,
+                    () -> watchingBothSides("killed", () -> {
+                        killAt(at, move + " --switch");
+                        return user.must(move + (at % 2 == 0 ? " --back" : " --switch"));
+                    }));
+            Shop running = at % 2 == 0 ? before : before.in(target);
+            assertThat(running.uploads(CHECKSUM)).isEqualTo(files);
+            assertThat(rows(running)).isGreaterThanOrEqualTo(confirmed);
+            if (at % 2 == 1) {
+                watchingBothSides("killed", () -> {
+                    killAt(at == 3 ? 1 : 2, move + " --back");
+                    return user.must(move + " --back");
+                });
+                assertThat(before.uploads(CHECKSUM)).isEqualTo(files);
+            }
+        }
+    }
+
+    @Test
+    void volumesMoveToAnotherNodeAndBack() throws Exception {
+        Shop shop = install("local", 20);
+        String files = shop.uploads(CHECKSUM);
+        String volumes = volumesOf("local");
+        String from = source.awaitReady("local", Postgres.POD);
+        String to = from.equals("node1") ? "node2" : "node1";
+        String move = "jangada move -n local --cluster old --yes";
+        String map = " --map node:" + from + "=" + to;
+
+        user.must(move + map);
+        assertThat(volumesOf("local")).contains("-jangada-");
+        user.must(move + " --back");
+        assertThat(volumesOf("local")).isEqualTo(volumes);
+
+        killAt(2, move + map);
+        user.must(move);
+        for (String next : List.of(" --back", " --switch")) {
+            long confirmed = whileWriting(shop, () -> {
+                killAt(next.equals(" --back") ? 5 : 7, move + map + " --switch");
+                return user.must(move + next);
+            });
+            assertThat(source.awaitReady("local", Postgres.POD)).isEqualTo(next.equals(" --back") ? from : to);
+            assertThat(rows(shop)).isGreaterThanOrEqualTo(confirmed);
+            assertThat(shop.uploads(CHECKSUM)).isEqualTo(files);
+        }
+
+        assertThat(user.must(move + " --back")).containsPattern("local/data-db-0: \\d+ changed files");
+        assertThat(volumesOf("local")).isEqualTo(volumes);
+        assertThat(shop.database().orders()).isGreaterThanOrEqualTo(100);
+    }
+
+    @Test
+    void whatWouldRunTwiceOrStayBehindIsRefused() throws Exception {
+        Shop shop = install("refused", 1);
+        String move = "jangada move -n refused --cluster old --yes";
+        source.kubectl("run", "--namespace=refused", "bare", "--image=" + VolumeLab.SHELL_IMAGE);
+        source.kubectl("label", "--namespace=refused", "pvc/uploads", "velero.io/exclude-from-backup=true");
+        target.apply(
+                "refused", Postgres.manifest("fast").replace("spec:\n  selector", "spec:\n  replicas: 0\n  selector"));
+
+        CommandResult refused = user.run(move + TO_NEW + " -o json");
+        assertThat(refused.exit()).isEqualTo(ExitCode.REFUSED.code());
+        assertThat(Json.mapper().readTree(refused.stdout()).path("obstacles").findValuesAsText("code"))
+                .containsExactly("move-bare-pod", "move-is-partial", "move-target-in-use");
+        source.kubectl("delete", "--namespace=refused", "pod/bare", "--grace-period=1");
+        source.kubectl("label", "--namespace=refused", "pvc/uploads", "velero.io/exclude-from-backup-");
+        target.kubectl("delete", "--namespace=refused", "statefulset/db");
+
+        // Without the mapping, nothing provisions a volume.
+        assertThat(user.run(move + " --to new --map storage-class:local-path=absent --wait-for-volumes 5s")
+                        .exit())
+                .isEqualTo(ExitCode.FAILED.code());
+        user.must(move + TO_NEW);
+
+        try (ChildJvm process = user.start(move + " --switch")) {
+            process.await(() -> steps(process) >= 4, PATIENCE);
+            source.kubectl("scale", "--namespace=refused", "deployment/web", "--replicas=1");
+            CommandResult result = process.awaitEnd(PATIENCE);
+            assertThat(result.exit()).isEqualTo(ExitCode.FAILED.code());
+            assertThat(result.stderr())
+                    .contains("Deployment.apps refused/web must be stopped in old", "started again in old");
+        }
+        assertThat(shop.database().orders()).isGreaterThanOrEqualTo(100);
+        assertThat(runs(target, "refused")).isFalse();
+    }
+
+    private Shop install(String namespace, int megabytes) throws IOException {
+        var shop = new Shop(source, namespace, folder);
+        shop.install("config=first");
+        shop.upload(megabytes);
+        shop.database().query("CREATE TABLE confirmed (id serial)");
+        shop.database().startLoad();
+        return shop;
+    }
+
+    private static long rows(Shop shop) {
+        return Long.parseLong(shop.database().query("SELECT coalesce(max(id), 0) FROM confirmed"));
+    }
+
+    /** Inserts rows during some work, and returns the highest one that the server has confirmed. */
+    private static long whileWriting(Shop shop, Callable<String> work) throws Exception {
+        var confirmed = new AtomicLong();
+        var _ = repeating(work, () -> {
+            CommandResult insert = shop.lab()
+                    .tryKubectl(
+                            "INSERT INTO confirmed DEFAULT VALUES RETURNING id",
+                            "exec",
+                            "-i",
+                            "-n",
+                            shop.namespace(),
+                            Postgres.POD,
+                            "--",
+                            "psql",
+                            "-qAt");
+            if (insert.stdout().strip().matches("\\d+")) {
+                confirmed.accumulateAndGet(Long.parseLong(insert.stdout().strip()), Math::max);
+            }
+        });
+        return confirmed.get();
+    }
+
+    private String watchingBothSides(String namespace, Callable<String> work) throws Exception {
+        var haveBothRun = new AtomicBoolean();
+        // The source is read before and after the target, so that a switch between two reads does not count.
+        String output = repeating(
+                work,
+                () -> haveBothRun.compareAndSet(
+                        false, runs(source, namespace) && runs(target, namespace) && runs(source, namespace)));
+        assertThat(haveBothRun).isFalse();
+        return output;
+    }
+
+    private static String repeating(Callable<String> work, Runnable beside) throws Exception {
+        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+            Future<?> task = timer.scheduleWithFixedDelay(beside, 0, 200, TimeUnit.MILLISECONDS);
+            String output = work.call();
+            assertThat(task).isNotDone();
+            return output;
+        }
+    }
+
+    private static boolean runs(VolumeLab lab, String namespace) {
+        return !lab.cluster()
+                .api()
+                .get("/api/v1/namespaces/" + namespace + "/pods?labelSelector=app")
+                .path("items")
+                .isEmpty();
+    }
+
+    /** Kills a command at a random time in the first seconds of its step with some number, or as soon as the next one begins. */
+    private void killAt(int step, String command) {
+        try (ChildJvm process = user.start(command)) {
+            process.await(() -> steps(process) >= step, PATIENCE);
+            Instant end = Instant.now().plusMillis(random.nextInt(command.endsWith("--back") ? 500 : 6_000));
+            process.await(
+                    () -> steps(process) > step || Instant.now().isAfter(end) || (step == 6 && runs(target, "killed")),
+                    PATIENCE);
+            process.kill();
+            System.out.println(process.err() + "\n# killed\n");
+        }
+    }
+
+    private static long steps(ChildJvm process) {
+        return STEP.matcher(process.err()).results().count();
+    }
+
+    private String volumesOf(String namespace) {
+        return source.kubectl(
+                "get", "--namespace=" + namespace, "pvc", "--output=jsonpath={..metadata.name} {..spec.volumeName}");
+    }
+
+    private String onTargetNode(String script) {
+        return target.cluster().host("node1").shell(script);
+    }
+
+    private String ofOtherTenants() {
+        return target.kubectl("get", "storageclasses,ingressclasses,priorityclasses", "--output=yaml");
+    }
+}

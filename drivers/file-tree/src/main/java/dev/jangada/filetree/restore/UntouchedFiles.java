@@ -1,0 +1,67 @@
+package dev.jangada.filetree.restore;
+
+import dev.jangada.filetree.entry.Entries;
+import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.remote.User;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Node;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the files of a {@link WrittenTree} that are right already. It must be asked in the order of their paths. */
+final class UntouchedFiles {
+
+    private final Instant newestChange;
+    private final Entries entries;
+    private @Nullable Entry current;
+
+    UntouchedFiles(Optional<WrittenTree> earlier) {
+        this.newestChange = earlier.map(WrittenTree::newestChange).orElse(Instant.MIN);
+        this.entries = earlier.map(written -> new Selection(written.tree(), List.of()).entries())
+                .orElse(Entries.NONE);
+        advance();
+    }
+
+    /** Whether the earlier restore has written exactly the wanted entry, and nothing has touched it since. */
+    boolean has(Entry wanted, Entry found) {
+        while (current != null && current.path().compareTo(wanted.path()) < 0) {
+            advance();
+        }
+        Node now = found.node();
+        return current != null
+                && current.path().equals(wanted.path())
+                && isSame(current, wanted)
+                && !now.attributes().changed().isAfter(newestChange)
+                && now.size() == wanted.node().size()
+                && DirectoryRestore.hasSameTime(wanted.node(), now);
+    }
+
+    /** The inodes may differ, as in two clones of a snapshot, unless they say which names are hard links. */
+    private static boolean isSame(Entry written, Entry wanted) {
+        Node one = written.node();
+        Node other = wanted.node();
+        return one.type() == other.type()
+                && one.content().equals(other.content())
+                && one.linkTarget().equals(other.linkTarget())
+                && one.extendedAttributes().equals(other.extendedAttributes())
+                && one.attributes().permissions() == other.attributes().permissions()
+                && one.attributes().modified().equals(other.attributes().modified())
+                && User.owning(written).equals(User.owning(wanted))
+                && written.sharedInode().equals(wanted.sharedInode());
+    }
+
+    /** If the earlier backup is damaged, the remaining files are written again. */
+    private void advance() {
+        try {
+            current = entries.next();
+        } catch (Problem problem) {
+            if (problem.exitCode() != ExitCode.CORRUPT) {
+                throw problem;
+            }
+            current = null;
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.jangada.kube.cluster.restore.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.target.Requests;
+import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.restore.target.Throttle;
+import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.transform.WorkloadSuspension;
+import dev.jangada.problem.ExitCode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The workloads and PVCs of some namespaces, which are stopped and started together. Every method reads the cluster anew, can be
+ * repeated, and throws a {@link Problem} if the API server refuses.
+ */
+public final class Application {
+
+    private static final GroupKind DEPLOYMENT = new GroupKind("apps", "Deployment");
+
+    private final LiveSource cluster;
+    private final List<String> namespaces;
+    private final TargetObjects objects;
+
+    /** Makes no request yet. */
+    public Application(LiveSource cluster, List<String> namespaces) {
+        this.cluster = cluster;
+        this.namespaces = List.copyOf(namespaces);
+        this.objects = new TargetObjects(new RestoreTarget(cluster), new Requests(cluster.client(), new Throttle()));
+    }
+
+    /** The workloads, without finished Jobs and the ReplicaSets of Deployments. */
+    public List<KubeObject> workloads() {
+        return PodTemplates.WORKLOADS.stream()
+                .flatMap(this::list)
+                .filter(workload ->
+                        !VolumeUsers.isFinishedJob(workload.tree()) && !isControlledBy(workload, DEPLOYMENT))
+                .toList();
+    }
+
+    /** The workloads that {@link #stop} or a stopped restore has stopped. */
+    public List<KubeObject> stopped() {
+        return workloads().stream()
+                .filter(workload -> WorkloadSuspension.isStopped(workload.groupKind(), workload.tree()))
+                .toList();
+    }
+
+    /** The Pods that have not ended. */
+    public List<KubeObject> pods() {
+        return list(PodTemplates.POD)
+                .filter(pod -> !PodTemplates.hasEnded(pod.tree()))
+                .toList();
+    }
+
+    /** A workload that may create Pods, or else a Pod; empty if nothing runs. */
+    public Optional<KubeObject> running() {
+        return active().or(() -> pods().stream().findFirst());
+    }
+
+    private Optional<KubeObject> active() {
+        return workloads().stream().filter(VolumeUsers::isActive).findFirst();
+    }
+
+    /** The PVCs that have a volume, and outlive their Pods. */
+    public List<KubeObject> pvcs() {
+        return list(RestoredKinds.PVC)
+                .filter(pvc -> !DataMarks.volumeName(pvc).isEmpty() && !isControlledBy(pvc, PodTemplates.POD))
+                .toList();
+    }
+
+    /** The PersistentVolume of a PVC. */
+    public Optional<KubeObject> volumeOf(KubeObject pvc) {
+        return cluster.kinds().find(RestoredKinds.PV).flatMap(kind -> cluster.get(kind, "", DataMarks.volumeName(pvc)));
+    }
+
+    /** Who has started a workload or a Pod, for a message. */
+    public static String startedBy(KubeObject object) {
+        return VolumeUsers.startedBy(object);
+    }
+
+    /** Stops all workloads as {@code --stopped} does, without waiting for their Pods. */
+    public void stop() {
+        workloads()
+                .forEach(workload -> update(
+                        workload.key(), tree -> WorkloadSuspension.stopAll().apply(workload.key(), tree)));
+    }
+
+    /** Waits until all Pods are gone, and returns what {@link #running runs} if a workload is started again or the time is over. */
+    public Optional<KubeObject> awaitStopped() {
+        List<KubeObject> pods = pods();
+        // A StatefulSet stops its Pods one after the other.
+        long grace = pods.stream()
+                .mapToLong(pod ->
+                        pod.tree().at("/spec/terminationGracePeriodSeconds").asLong())
+                .sum();
+        Backoff.Pauses pauses = RestoreTarget.POLLING
+                .withLimit(DataRun.DELETION_TIMEOUT.plusSeconds(grace))
+                .start();
+        while (!pods.isEmpty() && !pauses.isOver() && active().isEmpty()) {
+            pauses.sleep();
+            pods = pods();
+        }
+        return running();
+    }
+
+    /** Starts those of some workloads that are stopped. */
+    public void start(Collection<ObjectKey> workloads) {
+        workloads.forEach(workload -> update(workload, WorkloadSuspension::resume));
+    }
+
+    /** The fields keep their managers. Otherwise, the next server-side apply that changes the replicas has a conflict. */
+    private void update(ObjectKey workload, Consumer<ObjectNode> change) {
+        var managers = new AtomicReference<JsonNode>(MissingNode.getInstance());
+        try {
+            objects.update(workload, tree -> {
+                managers.set(tree.at("/metadata/managedFields"));
+                change.accept(tree);
+            });
+            if (!managers.get().isEmpty()) {
+                objects.update(
+                        workload, tree -> tree.withObjectProperty("metadata").set("managedFields", managers.get()));
+            }
+        } catch (DataFailure failure) {
+            throw failure.reason().toProblem(ExitCode.FAILED);
+        }
+    }
+
+    private Stream<KubeObject> list(GroupKind kind) {
+        return namespaces.stream()
+                .flatMap(namespace ->
+                        TargetObjects.list(cluster, kind, namespace, object -> !DataMarks.isHelper(object)).stream());
+    }
+
+    private static boolean isControlledBy(KubeObject object, GroupKind kind) {
+        return PodTemplates.controller(object)
+                .filter(owner -> owner.groupKind().equals(kind))
+                .isPresent();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.jangada.operations.move;
+
+import java.util.function.Supplier;
+
+/** Where a move takes the data. Each method can be repeated after an interruption. */
+sealed interface Destination permits OtherCluster, OtherVolumes {
+
+    /**
+     * Makes the target equal to a backup, without starting it.
+     *
+     * @param backup takes the backup, unless an interrupted step has its own
+     * @param isLast whether the source is stopped
+     * @throws Problem if anything is missing afterwards
+     */
+    void copy(Supplier<MoveBackup> backup, boolean isLast);
+
+    /** Undoes what keeps the source from running on its own data, while both sides are stopped. */
+    void revert();
+}

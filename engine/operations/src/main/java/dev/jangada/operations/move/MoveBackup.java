@@ -1,0 +1,100 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.kube.cluster.restore.PlanEntry;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.StoredData;
+import dev.jangada.kube.cluster.restore.VolumeBackups;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRun;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One backup of a move, and the files that it has read itself. Unlike a restore, a move never takes those of an earlier backup.
+ *
+ * @param volumes by their PVCs
+ */
+record MoveBackup(SourceName source, Map<ObjectKey, StoredData> volumes) implements VolumeBackups {
+
+    /**
+     * Backs up the objects and volumes of the namespaces that a cluster selects.
+     *
+     * @param pvcs those that must be read completely
+     * @throws Problem if one of them or an object is missing
+     */
+    static MoveBackup create(
+            Cluster cluster, Repository repository, List<ObjectKey> pvcs, CreateBackup.Listener listener) {
+        var request = new CreateBackup.Request(Set.of(CreateBackup.Input.API), List.of(), false, false)
+                .withVolumes(pvcs.isEmpty() ? CreateBackup.Volumes.OMITTED : CreateBackup.Volumes.INCLUDED);
+        CreateBackup.Result result;
+        try (CreateBackup backup = CreateBackup.plan(cluster, request, Optional.of(() -> repository))) {
+            result = backup.run(listener);
+        }
+        result.created().manifest().gaps().stream().findFirst().ifPresent(gap -> {
+            throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_NOT_READ, gap.name(), gap.problem());
+        });
+        var volumes = new HashMap<ObjectKey, StoredData>();
+        result.volumes().ifPresent(run -> pvcs.forEach(pvc -> volumes.put(pvc, files(run, pvc))));
+        return new MoveBackup(
+                new SourceName.StoredBackup(result.created().backup().id().toString()), volumes);
+    }
+
+    private static StoredData files(VolumeRun run, ObjectKey pvc) {
+        var name = new VolumeName(pvc.namespace(), pvc.name());
+        Optional<Remark> why = Stream.concat(run.gaps().stream(), run.notCovered().stream())
+                .filter(gap -> gap.name().equals(name))
+                .map(VolumeRun.Missing::reason)
+                .findFirst();
+        return run.stored().stream()
+                .filter(stored -> why.isEmpty() && stored.summary().name().equals(name))
+                .map(stored -> NodeVolumes.describe(stored.snapshot(), stored.summary()))
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        ExitCode.FAILED,
+                        MoveMessage.MOVE_NOT_READ,
+                        pvc.path(),
+                        why.or(run::failure)
+                                .map(Remark::localized)
+                                .orElse(LocalizedMessage.of(MoveMessage.MOVE_NOT_SELECTED))));
+    }
+
+    /** @throws Problem if a volume has changed although its workloads are stopped */
+    void requireUnchanged() {
+        volumes.forEach((pvc, files) -> {
+            if (files.consistency().equals(Consistency.LIVE.code())) {
+                throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_STILL_WRITTEN, pvc.path());
+            }
+        });
+    }
+
+    @Override
+    public Optional<StoredData> find(ObjectKey pvc) {
+        return Optional.ofNullable(volumes.get(pvc));
+    }
+
+    @Override
+    public List<Reason> notes(List<PlanEntry> entries) {
+        return List.of();
+    }
+
+    /** The plan of the move has checked the hosts. */
+    @Override
+    public Optional<Reason> obstacle() {
+        return Optional.empty();
+    }
+}

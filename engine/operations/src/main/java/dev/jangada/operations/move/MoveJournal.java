@@ -1,0 +1,156 @@
+package dev.jangada.operations.move;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.files.journal.Journal;
+import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.files.journal.JournalFolders;
+import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
+import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.restore.WrittenVolumes;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What a move has done. Each line is on the disk before the work that it announces. */
+final class MoveJournal implements WrittenVolumes {
+
+    private static final int FORMAT_VERSION = 1;
+
+    private final JournalFolder folder;
+    private final Map<String, Write> writes = new ConcurrentHashMap<>();
+    private final Map<MovePhase, Instant> times = new EnumMap<>(MovePhase.class);
+    private final Map<String, ClusterIdentity> clusters = new HashMap<>();
+    private Optional<MoveRequest> request = Optional.empty();
+    private List<String> omitted = List.of();
+    private MovePhase phase = MovePhase.COPYING;
+    private boolean mayTargetRun;
+
+    /** @throws Problem if it cannot be read, or is from a later release */
+    MoveJournal(JournalFolder folder) {
+        this.folder = folder;
+        Journal.read(folder.journal(), line -> add(line.document()));
+    }
+
+    /** The newest move of any of some namespaces. */
+    static Optional<MoveJournal> newest(JournalFolders moves, List<String> namespaces) {
+        return moves.list().reversed().stream()
+                .map(MoveJournal::new)
+                .filter(journal -> journal.request
+                        .filter(found -> !Collections.disjoint(found.namespaces(), namespaces))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private void add(JsonNode line) {
+        if (line.path("formatVersion").asInt() > FORMAT_VERSION) {
+            throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_OF_LATER_RELEASE, folder.path());
+        }
+        if (line.has("request")) {
+            request = Optional.of(MoveRequest.of(line.path("request")));
+            omitted = line.path("omitted").valueStream().map(JsonNode::asText).toList();
+            line.path("clusters")
+                    .forEachEntry((side, found) -> clusters.put(
+                            side,
+                            new ClusterIdentity(
+                                    "",
+                                    found.path("server").asText(),
+                                    found.path("uid").asText())));
+        } else if (line.has("volume")) {
+            writes.put(
+                    line.path("volume").asText(),
+                    new Write(
+                            line.path("backup").asText(),
+                            Instant.parse(line.path("newestChange").asText())));
+        }
+        MovePhase.parse(line.path("phase").asText()).ifPresent(next -> {
+            phase = next;
+            times.put(next, Instant.parse(line.path("time").asText()));
+            mayTargetRun = next == MovePhase.STARTING || (mayTargetRun && next != MovePhase.RETURNED);
+        });
+    }
+
+    private synchronized void append(ObjectNode line) {
+        try (Journal journal = Journal.open(folder.journal())) {
+            journal.appendAndSync(line);
+        }
+        add(line);
+    }
+
+    /** Records the request, with the PVCs whose data the user leaves behind, and the clusters that it means. */
+    void begin(MoveRequest next, Set<ObjectKey> omittedPvcs, ClusterIdentity source, ClusterIdentity target) {
+        ObjectNode line = Json.object().put("formatVersion", FORMAT_VERSION);
+        Map.of("source", source, "target", target)
+                .forEach((side, cluster) -> line.withObjectProperty("clusters")
+                        .putObject(side)
+                        .put("server", cluster.server())
+                        .put("uid", cluster.uid()));
+        omittedPvcs.forEach(pvc -> line.withArrayProperty("omitted").add(pvc.path()));
+        append(line.set("request", next.toJson()));
+    }
+
+    void enter(MovePhase next, Instant now) {
+        append(Json.object().put("phase", next.code()).put("time", now.toString()));
+    }
+
+    @Override
+    public void put(String volume, Write write) {
+        append(Json.object()
+                .put("volume", volume)
+                .put("backup", write.backup())
+                .put("newestChange", write.newestChange().toString()));
+    }
+
+    @Override
+    public Optional<Write> find(String volume) {
+        return Optional.ofNullable(writes.get(volume));
+    }
+
+    JournalFolder folder() {
+        return folder;
+    }
+
+    MoveRequest request() {
+        return request.orElseThrow();
+    }
+
+    /** The cluster on one side when the move began. */
+    Optional<ClusterIdentity> cluster(boolean isTarget) {
+        return Optional.ofNullable(clusters.get(isTarget ? "target" : "source"));
+    }
+
+    boolean isOmitted(ObjectKey pvc) {
+        return omitted.contains(pvc.path());
+    }
+
+    MovePhase phase() {
+        return phase;
+    }
+
+    /** When the move last entered a phase. */
+    Optional<Instant> time(MovePhase of) {
+        return Optional.ofNullable(times.get(of));
+    }
+
+    /** Whether the target was started, and the move has not gone back since. */
+    boolean mayTargetRun() {
+        return mayTargetRun;
+    }
+
+    /** Whether the target has run since it last got a complete copy, so that the next one overwrites what it has written. */
+    boolean hasTargetWritten() {
+        return time(MovePhase.STARTING)
+                .filter(started ->
+                        time(MovePhase.PREPARED).filter(started::isBefore).isEmpty())
+                .isPresent();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.problem.Message;
+
+/** The messages of this package, and the titles of the steps of a move. */
+public enum MoveMessage implements Message {
+    STEP_BACK_UP,
+    STEP_COPY,
+    STEP_FILL,
+    STEP_STOP,
+    STEP_START,
+    MOVE_WHICH_NAMESPACES,
+    MOVE_WHERE_TO,
+    MOVE_KEEPS_NAMESPACES,
+    MOVE_SAME_CLUSTER,
+    MOVE_UNFINISHED,
+    MOVE_IS_RETURNING,
+    MOVE_OF_LATER_RELEASE,
+    MOVE_BARE_POD,
+    MOVE_OPERATOR,
+    MOVE_STOPPED_ALREADY,
+    MOVE_NO_VOLUME,
+    MOVE_TEMPLATES_STAY,
+    MOVE_NOT_READ,
+    MOVE_NOT_SELECTED,
+    MOVE_PVC_EXCLUDED,
+    MOVE_PATHS_EXCLUDED,
+    MOVE_OBJECTS_EXCLUDED,
+    MOVE_IS_PARTIAL,
+    MOVE_HOST_PATH,
+    MOVE_TARGET_IN_USE,
+    MOVE_OVERWRITES_WRITES,
+    MOVE_IMPOSSIBLE,
+    MOVE_NOT_RESTORED,
+    MOVE_VOLUME_NOT_OWN,
+    MOVE_STILL_WRITTEN,
+    MOVE_WORKLOAD_RUNS,
+    MOVE_POD_RUNS,
+    MOVE_WENT_BACK,
+    MOVE_TARGET_UNKNOWN,
+    MOVE_STAYS_STOPPED,
+}

@@ -1,0 +1,245 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.data.Application;
+import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
+import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.transform.MappingType;
+import dev.jangada.kube.model.transform.WorkloadSuspension;
+import dev.jangada.operations.backup.BackupVolumes;
+import dev.jangada.operations.restore.TargetNodes;
+import dev.jangada.operations.source.RequiredNamespaces;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
+import dev.jangada.settings.SelectionSettings;
+import dev.jangada.volumes.plan.VolumeSurvey;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Makes one {@link MovePlan}. Changes nothing in either cluster. */
+final class MovePlanner {
+
+    private final Sides sides;
+    private final MoveRequest request;
+    private final boolean allowsPartial;
+    private final List<LocalizedMessage> obstacles = new ArrayList<>();
+    private final List<LocalizedMessage> warnings = new ArrayList<>();
+    private final Set<ObjectKey> omitted = new TreeSet<>();
+
+    /** @param allowsPartial whether data that backups exclude may stay behind */
+    MovePlanner(Sides sides, boolean allowsPartial) {
+        this.sides = sides;
+        this.request = sides.request();
+        this.allowsPartial = allowsPartial;
+    }
+
+    /** @param scratch gets the plan of the objects */
+    MovePlan plan(RestoreFolder scratch) {
+        try (LiveSource source = sides.openSource();
+                LiveSource target = sides.openTarget()) {
+            RequiredNamespaces.check(request.options(), source, source);
+            Application application = sides.application(source);
+            List<KubeObject> workloads = application.workloads();
+            checkStopping(application, workloads);
+            List<MovePlan.Volume> volumes = volumes(source);
+            if (!volumes.isEmpty()) {
+                TargetNodes.obstacle(sides.target(), target)
+                        .map(MovePlanner::quoted)
+                        .ifPresent(obstacles::add);
+            }
+            Optional<Plan> objects = Optional.empty();
+            if (!sides.isOneCluster()) {
+                objects = Optional.of(objects(scratch, source, target));
+                checkWhatStaysBehind(workloads);
+            } else if (volumes.isEmpty() && obstacles.isEmpty()) {
+                obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_NO_VOLUME, request.names()));
+            } else {
+                volumes.stream()
+                        .filter(volume -> !volume.newClass().equals(volume.storageClass()))
+                        .map(MovePlan.Volume::newClass)
+                        .distinct()
+                        .forEach(name -> warnings.add(LocalizedMessage.of(MoveMessage.MOVE_TEMPLATES_STAY, name)));
+            }
+            var analyzer = new OverwritePlanner(source, sides.key());
+            return new MovePlan(
+                    volumes,
+                    omitted,
+                    workloads.stream().map(KubeObject::key).toList(),
+                    workloads.stream()
+                            .flatMap(workload -> analyzer.ofStopping(workload).stream())
+                            .distinct()
+                            .toList(),
+                    objects,
+                    obstacles,
+                    warnings);
+        }
+    }
+
+    /** An operator would start its Pods in the target as soon as it sees the custom resource, and again in the source. */
+    private void checkStopping(Application application, List<KubeObject> workloads) {
+        for (KubeObject object :
+                Stream.concat(workloads.stream(), application.pods().stream()).toList()) {
+            Optional<ObjectKey> controller = PodTemplates.controller(object);
+            if (controller.isEmpty() && object.groupKind().equals(PodTemplates.POD)) {
+                obstacles.add(LocalizedMessage.of(
+                        MoveMessage.MOVE_BARE_POD, object.key().path()));
+            }
+            controller
+                    .filter(owner -> !WorkloadSuspension.canStop(owner.groupKind()))
+                    .ifPresent(owner -> obstacles.add(LocalizedMessage.of(
+                            MoveMessage.MOVE_OPERATOR, object.key().toString(), owner.toString())));
+        }
+        application
+                .stopped()
+                .forEach(workload -> obstacles.add(LocalizedMessage.of(
+                        MoveMessage.MOVE_STOPPED_ALREADY, workload.key().toString())));
+    }
+
+    private List<MovePlan.Volume> volumes(LiveSource source) {
+        List<KubeObject> pvcs = sides.pvcs(source);
+        if (pvcs.isEmpty()) {
+            return List.of();
+        }
+        VolumeSurvey survey = new BackupVolumes(sides.source()).survey();
+        Map<ObjectKey, PlannedData.Replacement> replacements =
+                sides.isOneCluster() ? sides.replacements(source) : Map.of();
+        var volumes = new ArrayList<MovePlan.Volume>();
+        for (KubeObject pvc : pvcs) {
+            VolumeName name = VolumeName.of(pvc);
+            Optional<VolumeSurvey.Content> content = survey.contents().stream()
+                    .filter(each -> each.copy().name().equals(name))
+                    .findFirst();
+            Optional<LocalizedMessage> gap = reason(survey.plan().gaps(), name);
+            if (gap.isPresent()) {
+                obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_NOT_READ, name.toString(), gap.get()));
+            } else if (content.isEmpty()) {
+                omitted.add(pvc.key());
+                staysBehind(LocalizedMessage.of(
+                        MoveMessage.MOVE_PVC_EXCLUDED,
+                        name.toString(),
+                        reason(survey.plan().notCovered(), name)
+                                .orElse(LocalizedMessage.of(MoveMessage.MOVE_NOT_SELECTED))));
+            } else {
+                List<String> excluded = content.get().copy().excludedPaths();
+                if (!excluded.isEmpty()) {
+                    staysBehind(LocalizedMessage.of(
+                            MoveMessage.MOVE_PATHS_EXCLUDED, name.toString(), String.join(", ", excluded)));
+                }
+                String storageClass = pvc.tree().at("/spec/storageClassName").asText("");
+                volumes.add(new MovePlan.Volume(
+                        pvc.key(),
+                        content.get().bytes(),
+                        content.get().isMeasured(),
+                        storageClass,
+                        request.mappings().of(MappingType.STORAGE_CLASS).getOrDefault(storageClass, storageClass),
+                        Optional.ofNullable(replacements.get(pvc.key()))
+                                .map(PlannedData.Replacement::node)
+                                .orElse("")));
+            }
+        }
+        return volumes;
+    }
+
+    private static Optional<LocalizedMessage> reason(List<VolumeRun.Missing> missing, VolumeName name) {
+        return missing.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .map(each -> each.reason().localized());
+    }
+
+    private void staysBehind(LocalizedMessage what) {
+        if (allowsPartial) {
+            warnings.add(what);
+        } else {
+            obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_IS_PARTIAL, what));
+        }
+    }
+
+    private void checkWhatStaysBehind(List<KubeObject> workloads) {
+        SelectionSettings selection = sides.source().settings().selection();
+        if (!Stream.of(
+                                selection.includeKinds(),
+                                selection.includeNames(),
+                                selection.excludeKinds(),
+                                selection.excludeNames())
+                        .allMatch(List::isEmpty)
+                || !selection.selector().isAll()
+                || !selection.fieldSelector().isAll()) {
+            staysBehind(LocalizedMessage.of(MoveMessage.MOVE_OBJECTS_EXCLUDED));
+        }
+        workloads.stream()
+                .filter(workload -> PodTemplates.of(workload.tree())
+                        .at("/spec/volumes")
+                        .valueStream()
+                        .anyMatch(volume -> volume.has("hostPath")))
+                .forEach(workload -> warnings.add(LocalizedMessage.of(
+                        MoveMessage.MOVE_HOST_PATH, workload.key().toString())));
+    }
+
+    private Plan objects(RestoreFolder scratch, LiveSource source, LiveSource target) {
+        ClusterIdentity one = ClusterIdentity.of(source);
+        ClusterIdentity other = ClusterIdentity.of(target);
+        if (one.uid().isEmpty()
+                ? one.server().equals(other.server())
+                : one.uid().equals(other.uid())) {
+            throw new Problem(ExitCode.USAGE, MoveMessage.MOVE_SAME_CLUSTER, sides.targetName());
+        }
+        var copier = new ObjectCopier(
+                request,
+                sides.key(),
+                sides.journal()
+                        .map(journal -> new Steps(journal.folder()).begun(Steps.Kind.OBJECTS))
+                        .orElse(List.of()));
+        Application there = sides.application(target);
+        Stream.concat(there.workloads().stream(), there.pvcs().stream())
+                .filter(object -> !copier.owns(object.key()))
+                .findFirst()
+                .map(object -> LocalizedMessage.of(
+                        MoveMessage.MOVE_TARGET_IN_USE,
+                        sides.targetName(),
+                        object.key().toString()))
+                .or(() -> there.running().map(object -> Sides.runs(object, sides.targetName())))
+                .ifPresent(obstacles::add);
+        sides.journal()
+                .filter(MoveJournal::hasTargetWritten)
+                .ifPresent(journal -> warnings.add(LocalizedMessage.of(
+                        MoveMessage.MOVE_OVERWRITES_WRITES,
+                        sides.targetName(),
+                        journal.time(MovePhase.STARTING).orElseThrow(),
+                        sides.target()
+                                .hints()
+                                .command("jangada", "backup", "create", "-n", request.names(), "--volumes"))));
+
+        Plan plan = copier.plan(scratch, source, target, Optional.empty());
+        plan.header().obstacles().forEach(obstacle -> obstacles.add(quoted(obstacle)));
+        // An unfinished restore is resumed or undone first, and its PVCs are in the way only until then.
+        long impossible = copier.impossible(plan).stream()
+                .filter(object -> !copier.owns(object))
+                .count();
+        if (impossible > 0) {
+            obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_IMPOSSIBLE, impossible, sides.targetName()));
+        }
+        return plan;
+    }
+
+    private static LocalizedMessage quoted(Reason reason) {
+        return new Remark(reason.code(), reason.in(Locale.ENGLISH), reason.in(Locale.of("pt", "BR"))).localized();
+    }
+}

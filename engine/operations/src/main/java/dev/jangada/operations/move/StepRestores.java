@@ -1,0 +1,76 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreReport;
+import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.restore.ApplyRestore;
+import dev.jangada.operations.restore.PlannedRestore;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Applies the restores of one move to its target.
+ *
+ * @param repository that of the source
+ */
+record StepRestores(
+        MoveJournal journal,
+        Cluster target,
+        Supplier<Repository> repository,
+        Duration volumeTimeout,
+        MoveListener listener) {
+
+    Steps steps() {
+        return new Steps(journal.folder());
+    }
+
+    /** Applies or resumes the plan in a folder, and returns what has failed. The caller closes both sides. */
+    List<RestoreReport.Failure> apply(RestoreFolder folder, ObjectSource source, LiveSource live) {
+        return apply(new PlannedRestore(
+                target.restores(), folder, Plan.open(folder.plan()), source, live, List.of(), List.of()));
+    }
+
+    private List<RestoreReport.Failure> apply(PlannedRestore restore) {
+        return ApplyRestore.of(target, restore, /* isRehearsal= */ false)
+                .runAsStep(repository, journal, volumeTimeout, listener.restore())
+                .failures();
+    }
+
+    /** Undoes a restore. An earlier attempt is resumed first, because a new plan does not see the steps that it has left half done. */
+    void undo(RestoreFolder done) {
+        steps().last(Steps.Kind.UNDO)
+                .map(RestoreSummary::of)
+                .filter(undo -> undo.ended().isEmpty())
+                .ifPresent(undo -> {
+                    try (var again = PlannedRestore.open(
+                            target.sources(), target.restores(), undo.plan(), SourceName.Live.CURRENT, undo::folder)) {
+                        var _ = apply(again);
+                    }
+                });
+        try (var undo = PlannedRestore.undo(
+                target.sources(),
+                target.restores(),
+                done,
+                SourceName.Live.CURRENT,
+                () -> steps().create(Steps.Kind.UNDO))) {
+            requireNone(apply(undo));
+        }
+    }
+
+    /** @throws Problem if there are failures, after the listener has got them */
+    void requireNone(List<RestoreReport.Failure> failures) {
+        if (!failures.isEmpty()) {
+            listener.failed(failures);
+            throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_NOT_RESTORED, failures.size());
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.files.journal.JournalFolders;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The restores of one move, in {@code steps/NUMBER-KIND/ID} of its folder. They are not among those of the user, who could otherwise resume
+ * or undo one while the other side runs. All but the undos have the ID of the move, which names their temporary PVCs.
+ */
+record Steps(JournalFolder move) {
+
+    /** What a restore does. */
+    enum Kind {
+        OBJECTS("objects"),
+        VOLUMES("volumes"),
+        SWAP("swap"),
+        UNDO("undo");
+
+        private final String code;
+
+        Kind(String code) {
+            this.code = code;
+        }
+    }
+
+    /** Makes the folder of the next restore. */
+    RestoreFolder create(Kind kind) {
+        Path step = directory().resolve("%06d-%s".formatted(list().size() + 1, kind.code));
+        try {
+            return new RestoreFolder(PrivateFiles.createDirectories(step.resolve(id(kind))));
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(step, e);
+        }
+    }
+
+    /** The restores of a kind that have begun, the oldest first. */
+    List<RestoreFolder> begun(Kind kind) {
+        return list().stream()
+                .filter(step -> step.id().endsWith("-" + kind.code))
+                .map(step -> new RestoreFolder(step.path().resolve(id(kind))))
+                .filter(restore -> Files.exists(restore.journal()))
+                .toList();
+    }
+
+    Optional<RestoreFolder> last(Kind kind) {
+        return begun(kind).reversed().stream().findFirst();
+    }
+
+    /** Makes a restore that was undone count as never begun. */
+    void forget(RestoreFolder restore) {
+        try {
+            Files.deleteIfExists(restore.journal());
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(restore.path(), e);
+        }
+    }
+
+    private List<JournalFolder> list() {
+        return new JournalFolders(directory()).list();
+    }
+
+    private Path directory() {
+        return move.path().resolve("steps");
+    }
+
+    private String id(Kind kind) {
+        return move.id() + (kind == Kind.UNDO ? "-undo" : "");
+    }
+}
