@@ -245,6 +245,32 @@ final class MoveTest {
         assertThat(runs(target, "refused")).isFalse();
     }
 
+    @Test
+    void aCopyIsRefreshedWithItsData() throws Exception {
+        Shop original = install("origin", 2);
+        var copy = new Shop(source, "staging", folder);
+        String restore =
+                "jangada restore --from backup:latest -n origin --volumes provision --map namespace:origin=staging --cluster old --yes --wait-for-pods 5m";
+        user.must("jangada backup create --cluster old");
+        user.must(restore);
+        copy.uploads("echo >only-in-the-copy");
+        String before = copy.uploads(CHECKSUM);
+        original.uploads("echo >later");
+        long orders = original.database().orders();
+        String files = original.uploads(CHECKSUM);
+        source.kubectl("create", "--namespace=origin", "configmap", "later");
+        user.must("jangada backup create --cluster old");
+
+        String refreshed = user.must(restore + " --existing replace");
+
+        assertThat(copy.uploads(CHECKSUM)).isEqualTo(files).isEqualTo(original.uploads(CHECKSUM));
+        assertThat(copy.database().orders()).isGreaterThanOrEqualTo(orders);
+        assertThat(source.kubectl("get", "--namespace=staging", "configmaps")).contains("later");
+        user.must(refreshed.replaceFirst("(?s).*(jangada restore undo [^\n]+).*", "$1")
+                + " --yes --confirm 1 --wait-for-pods 5m");
+        assertThat(copy.uploads(CHECKSUM)).isEqualTo(before);
+    }
+
     private Shop install(String namespace, int megabytes) throws IOException {
         var shop = new Shop(source, namespace, folder);
         shop.install("config=first");

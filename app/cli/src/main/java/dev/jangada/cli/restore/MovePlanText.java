@@ -22,8 +22,12 @@ import java.util.stream.Collectors;
 record MovePlanText(Terminal terminal, Move move, boolean showAll) {
 
     /** What a restore of the objects alone would say, and the move takes care of. */
-    static final Set<Message> NOT_OF_A_MOVE =
-            Set.of(ConsequenceType.VOLUME_EMPTY, ConsequenceType.STOPPED, RestoreMessage.CLUSTER_SCOPE);
+    static final Set<Message> NOT_OF_A_MOVE = Set.of(
+            ConsequenceType.VOLUME_EMPTY,
+            ConsequenceType.STOPPED,
+            RestoreMessage.VOLUME_PROVISIONED,
+            RestoreMessage.DESELECTED,
+            RestoreMessage.CLUSTER_SCOPE);
 
     private static final int MAX_EXAMPLES = 3;
 
@@ -40,7 +44,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
                     RestoreCommandMessage.RESTORE_WITH,
                     "--map " + String.join(",", request.mappings().words()));
         }
-        plan.objects().ifPresent(objects -> PlanText.printPart(terminal, objects, showAll, NOT_OF_A_MOVE));
+        plan.objects().ifPresent(objects -> PlanText.printForMove(terminal, objects, showAll, NOT_OF_A_MOVE));
         printVolumes(plan.volumes());
         terminal.line("");
         terminal.say(
@@ -74,7 +78,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
         if (volumes.isEmpty()) {
             return;
         }
-        var table = new TextTable(2);
+        var table = new TextTable(4);
         table.row(List.of(terminal.text(RestoreCommandMessage.MOVE_COLUMNS).split("\\|")));
         volumes.forEach(volume -> table.row(List.of(
                 Terminal.printable(volume.pvc().path()),

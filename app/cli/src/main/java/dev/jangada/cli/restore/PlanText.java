@@ -76,8 +76,8 @@ final class PlanText {
         printSummary();
     }
 
-    /** Prints the objects of a plan that is a part of another one, without some consequences and notes. */
-    static void printPart(Terminal terminal, Plan plan, boolean showAll, Set<Message> omitted) {
+    /** Prints the objects of a move, without some reasons, consequences and notes. */
+    static void printForMove(Terminal terminal, Plan plan, boolean showAll, Set<Message> omitted) {
         var text = new PlanText(terminal, plan, List.of(), /* ofItself= */ false, showAll);
         text.printEntries(omitted);
         text.printNotes(omitted);
@@ -85,12 +85,21 @@ final class PlanText {
 
     private void printEntries(Set<Message> omitted) {
         List<Section> sections = Stream.of(Action.CANNOT, Action.CREATE, Action.CHANGE, Action.DELETE, Action.SKIP)
-                .map(action -> new Section(terminal, action))
+                .map(action -> new Section(
+                        terminal,
+                        action,
+                        omitted.isEmpty() || action != Action.SKIP
+                                ? RestoreCommandMessage.valueOf("RESTORE_SECTION_" + action.name())
+                                : RestoreCommandMessage.MOVE_SECTION_SKIP))
                 .toList();
         plan.entries((entry, _) -> {
             table.count(entry);
             consequences.add(entry);
-            skip(entry);
+            if (entry.reason()
+                    .filter(reason -> omitted.contains(reason.message()))
+                    .isEmpty()) {
+                skip(entry);
+            }
             if (DataText.hasFiles(entry)) {
                 withData.add(entry);
             }
@@ -350,10 +359,12 @@ final class PlanText {
 
         private final Terminal terminal;
         private final Action action;
+        private final Message heading;
         private final List<String> lines = new ArrayList<>();
         private long unlisted;
 
-        Section(Terminal terminal, Action action) {
+        Section(Terminal terminal, Action action, Message heading) {
+            this.heading = heading;
             this.terminal = terminal;
             this.action = action;
         }
@@ -402,7 +413,7 @@ final class PlanText {
 
         private void heading() {
             terminal.line("");
-            terminal.say(RestoreCommandMessage.valueOf("RESTORE_SECTION_" + action.name()));
+            terminal.say(heading);
         }
 
         /** Whether an entry belongs here. Skipped objects without a difference are only counted, see {@link PlanText#skipped}. */

@@ -6,6 +6,7 @@ import dev.jangada.problem.Message;
 enum RestoreCommandMessage implements Message {
     MOVE_SWITCH_OR_BACK,
     MOVE_PLAN,
+    MOVE_SECTION_SKIP,
     MOVE_COLUMNS,
     MOVE_SIZE,
     MOVE_STOPS_LATER,

@@ -219,6 +219,9 @@ final class RestoreText implements RestoreOutput {
     private String undoArguments(RestoreReport report) {
         String id = report.folder().id();
         return report.plan().header().overwritesData()
+                        || ConsequenceSummary.of(report.plan(), 1)
+                                .overwrittenPvc()
+                                .isPresent()
                 ? followUp.with(id)
                 : followUp.globals().followUp(id);
     }

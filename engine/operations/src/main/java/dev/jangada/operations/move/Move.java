@@ -16,7 +16,6 @@ import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupVolumes;
 import dev.jangada.operations.restore.ReadinessResult;
-import dev.jangada.operations.source.SharedRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -53,7 +52,7 @@ public final class Move implements AutoCloseable {
     private final JournalFolders moves;
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
     private Sides sides;
-    private SharedRepository.@Nullable Lease repository;
+    private @Nullable Repository repository;
     private Set<ObjectKey> omitted = Set.of();
 
     private Move(JournalFolders moves, Sides sides) {
@@ -82,13 +81,7 @@ public final class Move implements AutoCloseable {
                 earlier.map(journal -> asked.continuing(journal.request())).orElse(asked);
         request.requireValid();
         var move = new Move(
-                moves,
-                new Sides(
-                        request,
-                        source,
-                        request.target().map(clusters).orElse(source),
-                        source.sources(),
-                        Optional.empty()));
+                moves, new Sides(request, source, request.target().map(clusters).orElse(source), Optional.empty()));
         earlier.ifPresent(journal -> move.lock(journal.folder()));
         return move;
     }
@@ -115,7 +108,7 @@ public final class Move implements AutoCloseable {
         if (phase == MovePhase.MOVED || phase == MovePhase.RETURNED) {
             return false;
         }
-        var other = new Sides(earlier, source, source, source.sources(), Optional.empty());
+        var other = new Sides(earlier, source, source, Optional.empty());
         throw new Problem(
                 ExitCode.REFUSED,
                 MoveMessage.MOVE_UNFINISHED,
@@ -134,8 +127,7 @@ public final class Move implements AutoCloseable {
                 throw JournalFolder.cannotWrite(folder.path(), e);
             }
         });
-        sides = new Sides(
-                sides.request(), sides.source(), sides.target(), sides.backups(), Optional.of(new MoveJournal(folder)));
+        sides = sides.with(Optional.of(new MoveJournal(folder)));
     }
 
     /** The request, with what the user has not repeated. */
@@ -183,7 +175,7 @@ public final class Move implements AutoCloseable {
     public MovePlan plan(boolean allowsPartial) {
         if (sides.isOneCluster() && phase().equals(Optional.of(MovePhase.RETURNED))) {
             // The undo has ended that move.
-            sides = new Sides(sides.request(), sides.source(), sides.target(), sides.backups(), Optional.empty());
+            sides = sides.with(Optional.empty());
         }
         var _ = repository();
         var scratch = new JournalFolders(sides.source().workFolder().resolve("move-plans"));
@@ -409,10 +401,10 @@ public final class Move implements AutoCloseable {
     /** Going back needs none. */
     private Repository repository() {
         if (repository == null) {
-            repository = sides.backups().repository();
+            repository = sides.source().repository().open();
             cleanup.push(repository::close);
         }
-        return repository.repository();
+        return repository;
     }
 
     private MoveJournal journal() {

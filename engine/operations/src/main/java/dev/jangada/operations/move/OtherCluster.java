@@ -85,7 +85,7 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
     /** Empty if retention has removed it. */
     private Optional<ObjectSource> backupOf(PlanHeader header) {
         try {
-            return Optional.of(sides.backups().open(SourceName.parse(header.source())));
+            return Optional.of(restores.openBackup(SourceName.parse(header.source())));
         } catch (Problem problem) {
             if (problem.isTransient() || Interruption.caused(problem)) {
                 throw problem;
@@ -98,7 +98,7 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
         var objects =
                 new ObjectCopier(sides.request(), sides.key(), restores.steps().begun(Steps.Kind.OBJECTS));
         RestoreFolder folder = restores.steps().create(Steps.Kind.OBJECTS);
-        try (ObjectSource source = sides.backups().open(backup.source());
+        try (ObjectSource source = restores.openBackup(backup.source());
                 LiveSource live = sides.openTarget()) {
             Plan plan = objects.plan(folder, source, live, Optional.of(backup));
             Set<ObjectKey> impossible = objects.impossible(plan);

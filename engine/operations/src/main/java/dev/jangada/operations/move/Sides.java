@@ -11,7 +11,6 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
-import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -28,10 +27,13 @@ import java.util.stream.Stream;
 /**
  * The two sides of a move, which are one cluster if only volumes move. Nothing is contacted until it is needed.
  *
- * @param backups opens the backups of the source, with one repository for all
  * @param journal empty for a new move
  */
-record Sides(MoveRequest request, Cluster source, Cluster target, SourceOpener backups, Optional<MoveJournal> journal) {
+record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJournal> journal) {
+
+    Sides with(Optional<MoveJournal> other) {
+        return new Sides(request, source, target, other);
+    }
 
     boolean isOneCluster() {
         return request.target().isEmpty();
@@ -46,7 +48,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, SourceOpener b
     }
 
     FingerprintKey key() {
-        return source.restores().key();
+        return target.restores().key();
     }
 
     LiveSource openSource() {

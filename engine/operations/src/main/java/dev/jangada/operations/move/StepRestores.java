@@ -1,5 +1,6 @@
 package dev.jangada.operations.move;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
@@ -10,11 +11,13 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.ApplyRestore;
 import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -31,6 +34,12 @@ record StepRestores(
 
     Steps steps() {
         return new Steps(journal.folder());
+    }
+
+    /** Opens a backup of the move, without the warning that it has only selected objects. */
+    ObjectSource openBackup(SourceName name) {
+        var backups = new Backups(repository.get());
+        return backups.open(backups.find(SourceVolumes.requireBackup(name).id(), Optional.empty()));
     }
 
     /** Applies or resumes the plan in a folder, and returns what has failed. The caller closes both sides. */

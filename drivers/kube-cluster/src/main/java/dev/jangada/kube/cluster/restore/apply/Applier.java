@@ -55,8 +55,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Applies a plan: writes what its entries say and nothing else, and records each result in the journal. Entries that the journal has as done
@@ -218,6 +220,7 @@ public final class Applier {
         private final List<PlanBlock> withDeletions = new ArrayList<>();
         private final List<PlanBlock> withWrites = new ArrayList<>();
         private final PostponedEntries postponed = new PostponedEntries();
+        private final List<Numbered> overwritten = new ArrayList<>();
         private Optional<Wave> wave = Optional.empty();
 
         private Run(
@@ -243,12 +246,23 @@ public final class Applier {
             writePostponed();
             objects.finish();
             filler.fill();
+            overwrite();
             withOwnersLater.forEach(this::setOwners);
             volumes.awaitAll().forEach((entry, reason) -> journal.writeResult(EntryResult.failed(entry, reason)));
             // An undo puts back what the application had, which needs no hook.
             if (hasData() && !plan.header().options().has(RestoreFlag.VERBATIM)) {
                 data.runHooks(plan);
             }
+        }
+
+        /** After the objects, so that the workloads start with the Secrets that belong to their data. */
+        private void overwrite() {
+            overwritten.stream()
+                    .collect(Collectors.groupingBy(
+                            numbered -> numbered.entry().namespace(), TreeMap::new, Collectors.toList()))
+                    .values()
+                    .forEach(set ->
+                            new SetOverwriter(data, plan.header(), set).run().forEach(journal::writeResult));
         }
 
         /** An autoscaler that is deleted last would first undo the replicas of its workload, and a StatefulSet can lose PVCs by that. */
@@ -343,7 +357,6 @@ public final class Applier {
 
         /** Passes on the PVCs that get data. Those with new volumes are created when their wave ends, in groups by their Pods. */
         private void addData(PlanBlock block) {
-            var overwritten = new ArrayList<Numbered>();
             var replaced = new ArrayList<Numbered>();
             block.entries(numbered -> {
                 PlanEntry entry = numbered.entry();
@@ -369,7 +382,6 @@ public final class Applier {
                                             EntryResult.failed(number, Reason.of(RestoreMessage.SOURCE_LOST))));
                 }
             });
-            new SetOverwriter(data, plan.header(), overwritten).run().forEach(journal::writeResult);
             if (!replaced.isEmpty()) {
                 new VolumeReplacer(data, plan.header(), filler, replaced).run();
             }

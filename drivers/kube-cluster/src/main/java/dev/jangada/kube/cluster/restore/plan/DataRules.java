@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
@@ -343,6 +344,26 @@ final class DataRules {
         return mayMount && isMountedFirst(former)
                 ? planned(false, PlannedData.Use.IF_EMPTY, claim, Optional.empty())
                 : planned(false, PlannedData.Use.KEPT, claim, rebinding(claim));
+    }
+
+    /**
+     * The data for a PVC of a copy whose objects are replaced. Only a volume that a restore has filled is overwritten, because the mapping
+     * may also lead to a namespace with data of its own.
+     */
+    Optional<PlannedData> refresh(KubeObject pvc, KubeObject live) {
+        boolean replaces =
+                options.existing() == ExistingPolicy.REPLACE || options.existing() == ExistingPolicy.RECREATE;
+        return ofClaim(pvc)
+                .data()
+                .filter(data -> replaces
+                        && options.volumes() == VolumePolicy.PROVISION
+                        && !pvc.key().equals(live.key())
+                        && data.files().isPresent())
+                .filter(_ -> find(new ObjectKey(RestoredKinds.PV, "", volumeName(live)))
+                        .filter(DataMarks::hasRestoredFiles)
+                        .isPresent())
+                .map(data ->
+                        new PlannedData(PlannedData.Use.OVERWRITE, data.files(), List.of(), /* savesCurrent= */ true));
     }
 
     /** The former volume of such a PVC is retained only for an undo. */

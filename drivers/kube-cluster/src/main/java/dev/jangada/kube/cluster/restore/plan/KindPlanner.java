@@ -368,6 +368,9 @@ final class KindPlanner {
             KubeObject desired,
             Optional<KubeObject> current) {
         PlanEntry draft = builder.data(context.data().dataOf(source)).build();
+        if (draft.action() == Action.SAME && draft.has(PlannedData.Use.KEPT) && refreshesData(to, source, desired)) {
+            return;
+        }
         boolean writes = draft.action().writes();
         Optional<Reason> withoutData = context.findings().missingPvcs().obstacle(desired, _ -> true);
         if (writes && withoutData.isPresent()) {
@@ -436,6 +439,19 @@ final class KindPlanner {
                 .or(() ->
                         context.helm().of(source, entry.target()).map(consequence -> with(entry, List.of(consequence))))
                 .orElse(entry));
+    }
+
+    /** Plans to overwrite the volume of a copied PVC that needs no other change, if the options ask for that. */
+    private boolean refreshesData(PlanWriter.Block to, KubeObject source, KubeObject desired) {
+        Optional<PlanEntry> entry = context.target()
+                .get(kind, desired.namespace(), desired.name())
+                .flatMap(pvc -> context.data()
+                        .refresh(source, pvc)
+                        .map(data -> new OverwritePlanner(context.target().source(), context.key())
+                                .entry(source.key(), pvc, data)));
+        entry.ifPresent(context.data()::onPlanned);
+        entry.ifPresent(to::add);
+        return entry.isPresent();
     }
 
     private static PlanEntry with(PlanEntry entry, List<Consequence> more) {

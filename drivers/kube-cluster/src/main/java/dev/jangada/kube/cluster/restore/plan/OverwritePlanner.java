@@ -181,7 +181,7 @@ public final class OverwritePlanner {
                 : cannot(volume.from(), pvc, Reason.of(RestoreMessage.DATA_INCOMPLETE, incomplete));
     }
 
-    private PlanEntry entry(ObjectKey from, KubeObject pvc, PlannedData data) {
+    PlanEntry entry(ObjectKey from, KubeObject pvc, PlannedData data) {
         VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
         var consequences = new ArrayList<Consequence>();
         if (data.files().isEmpty()) {
