@@ -35,8 +35,8 @@ clean_commit() {
   [ -z "$(git status --porcelain --untracked-files=normal -- . ':!.ci/passed' 2>&1)" ] && git rev-parse HEAD
 }
 
-# record_pass NAME COMMIT
+# record_pass NAME COMMIT SECONDS
 record_pass() {
-  { grep -v "^$1 " .ci/passed; echo "$1 $2"; } | LC_ALL=C sort >target/passed.new &&
+  { grep -v "^$1 " .ci/passed; echo "$1 $2 $(date -u +%F) $(($3 / 60 + 1))min"; } | LC_ALL=C sort >target/passed.new &&
     mv target/passed.new .ci/passed
 }

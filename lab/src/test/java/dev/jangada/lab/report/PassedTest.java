@@ -15,6 +15,9 @@ final class PassedTest {
 
     private static final String COMMIT = "git add -A; git commit -q --allow-empty -m change";
 
+    private static final String RELEASED = "echo 1.0.0 $(git rev-parse HEAD) >.ci/releases; ";
+    private static final String CHANGE = "mkdir -p app/cli/src/main; echo >>app/cli/src/main/Main.java; " + COMMIT;
+
     @TempDir
     private Path checkout;
 
@@ -63,7 +66,9 @@ final class PassedTest {
 
         String head = run(".ci/shard one long >&2; git rev-parse HEAD").orFail().strip();
 
-        assertThat(checkout.resolve(".ci/passed")).hasContent("# Passed\nlong " + head + "\none " + head);
+        assertThat(checkout.resolve(".ci/passed"))
+                .content()
+                .matches("# Passed\nlong %s [0-9-]{10} 1min\none %<s [0-9-]{10} 1min\n".formatted(head));
         assertThat(stale()).containsExactly("two");
     }
 
@@ -110,9 +115,25 @@ final class PassedTest {
     }
 
     @Test
+    void aPatchReleaseNeedsOnlyTheFixedSetOnItsCodeAndNamesWhatTheOthersLack() {
+        String release = COMMIT + "; git tag -f v2.0.1 >/dev/null; .ci/release build v2.0.1";
+        var _ = run("sed -i s/2.0.0/2.0.1/ pom.xml CHANGELOG.md; sed -i 's/^long/model/; /kubespray/,$d' .ci/shards; "
+                        + COMMIT + "; .ci/shard one two model; " + RELEASED + CHANGE + "; .ci/shard model; " + CHANGE)
+                .orFail();
+
+        assertThat(run(release).stderr())
+                .contains("one passed before 2 commits to: app/cli\n")
+                .endsWith(".ci/shard model\n");
+        assertThat(run(".ci/shard model; printf '#!/bin/sh\\nexit 7' >mvnw; " + release)
+                        .exit())
+                .as("the build begins")
+                .isEqualTo(7);
+    }
+
+    @Test
     void aReleaseNeedsAPassOfEachSinceTheLastOne() {
         String release = COMMIT + "; git tag -f v2.0.0; .ci/release build v2.0.0";
-        var _ = run(".ci/shard one two; " + COMMIT + "; git tag v1.0.0; " + COMMIT + "; .ci/shard two")
+        var _ = run(".ci/shard one two; " + COMMIT + "; " + RELEASED + CHANGE + "; .ci/shard two")
                 .orFail();
 
         CommandResult refused = run(release);
