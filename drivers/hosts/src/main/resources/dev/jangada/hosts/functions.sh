@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2015 # "A && B || C" means "unless both, C".
 # Functions of the scripts that write files.
 
 # Makes a directory for unfinished files in the current one, and prints its name. Deletes those that were left behind, because their process was

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Lists files, and directories down to a depth, on the same file system. What does not exist is left out. A link to a directory is
 # followed if it is one of these paths. Arguments: FORMAT, then DEPTH PATH..., without the slash at the beginning.
 cd / || exit

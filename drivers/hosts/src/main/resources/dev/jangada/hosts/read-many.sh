@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sends regular files one after the other, each with exactly as many bytes as the caller knows, and a line for each on standard error: its
 # SHA-256 as it is now, which tells whether those bytes are the file. Arguments: SIZE PATH...
 while [ $# -gt 0 ]; do

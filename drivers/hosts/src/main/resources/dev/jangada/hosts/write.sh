@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Puts a file, directory or link in its place, whole or not at all.
 # Arguments: TYPE PATH SIZE MODE USER GROUP UID GID TIME TARGET. Empty: as usual for new files.
 # Input: SIZE bytes, then a line with their SHA-256.

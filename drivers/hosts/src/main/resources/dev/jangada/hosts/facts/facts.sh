@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2013,SC2015,SC2086 # Lists are split into words; "A && B || C" means "unless both, C".
 # Prints what this host is and how it does. It changes nothing. Without root's rights, files that only root can read are left out.
 # It follows rancher.sh, and calls its function.
 # Arguments: MARK, a random word, and the others of that function. A line "MARK NAME" begins each part of the output.

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2015,SC2086,SC2116 # "A && B || C" means "unless both, C"; lists are split into words.
 # What the scripts of all procedures share. The first arguments of each script: VERB RUN USER@MACHINE.
 set -eu
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Tells how far the newest procedure has come on this host: who runs it, whether it still holds the host, its plan, and its journal.
 cd /var/lib/jangada/recovery 2>/dev/null || exit 0
 { read -r id _ <active; } 2>/dev/null || for id in [0-9]*; do :; done

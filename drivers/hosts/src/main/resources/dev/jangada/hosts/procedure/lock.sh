@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154 # functions.sh comes first, and sets the shared variables.
 # Locks this host against other procedures. Arguments of "take" and "take-again": PLAN PATTERN. "take-again" first removes the lock of another
 # procedure, if the plan of that one matches PATTERN or is missing.
 active=$place/active

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2015,SC3013 # "A && B || C" means "unless both, C"; dash, bash and BusyBox all have -ef.
 # Puts files, links and whole directories in their places. Everything is first written beside its place and checked. What was there before is kept.
 # Argument: the name of the directories that keep it, one in each directory in which something is replaced.
 # Input: lines of fields, see ReplaceInput; after FILE its content, then a line with its SHA-256.
@@ -9,7 +10,7 @@ separator=$(printf '\037')
 newline='
 '
 # Both one a line: directories with unfinished files, and what is put in its place.
-unfinished= new=
+unfinished='' new=''
 
 remove_unfinished() {
   IFS=$newline

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2016,SC2086 # Quoted programs are expanded by the shell that runs them; lists are split into words.
 # Prints how the cluster does, as kubectl on this host of its control plane sees it, one fact on each line. It changes nothing.
 # Appended to kubectl.sh. Argument: QUESTION, a DNS question for TCP, in the octal escapes of printf.
 question=$1

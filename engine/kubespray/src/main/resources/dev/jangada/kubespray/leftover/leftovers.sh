@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2015 # "A && B || C" means "unless both, C".
 # Prints what Kubespray's reset leaves on this host, a line "SORT ITEM" for each thing. With such lines as further arguments it removes these
 # things instead, if they are still there.
 # Arguments: DNS_SERVERS, the cluster's DNS addresses separated by spaces; DNS_DOMAIN; then the lines.

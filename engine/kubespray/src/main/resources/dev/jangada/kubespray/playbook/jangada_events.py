@@ -10,7 +10,7 @@ import os
 import re
 import sys
 import time
-from typing import Any
+from typing import Any, ClassVar
 
 from ansible.errors import AnsibleError
 from ansible.executor.task_result import TaskResult
@@ -39,12 +39,12 @@ class Filter:
     """A stream without the secrets of variables."""
 
     # Those of all streams.
-    secrets = set()
+    secrets: ClassVar[set[str]] = set()
 
-    def __init__(self, stream):
+    def __init__(self, stream: Any) -> None:
         self.stream = stream
 
-    def learn(self, name, value):
+    def learn(self, name: Any, value: Any) -> None:
         if type(value) is int and len(str(value)) >= SHORTEST_NUMBER:
             value = str(value)
         if isinstance(value, dict):
@@ -64,15 +64,15 @@ class Filter:
                 lines = (line.strip() for line in secret.splitlines())
                 self.secrets.update((secret, json.dumps(secret)[1:-1], *(line for line in lines if len(line) >= SHORTEST)))
 
-    def hide(self, text):
+    def hide(self, text: str) -> str:
         for secret in sorted(self.secrets, key=len, reverse=True):
             text = text.replace(secret, HIDDEN)
         return text
 
-    def write(self, text):
+    def write(self, text: str) -> Any:
         return self.stream.write(self.hide(text))
 
-    def __getattr__(self, name):
+    def __getattr__(self, name: str) -> Any:
         return getattr(self.stream, name)
 
 
@@ -125,7 +125,7 @@ class CallbackModule(CallbackBase):
     CALLBACK_NAME = "jangada_events"
     CALLBACK_NEEDS_ENABLED = True
 
-    def __init__(self, *args, **kwargs):
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.mark = os.environ.get("JANGADA_EVENTS", "")
         self.plays: list[str] = []
@@ -135,19 +135,19 @@ class CallbackModule(CallbackBase):
         sys.stdout = self.filter
         sys.stderr = Filter(sys.stderr)
 
-    def emit(self, event, **fields):
+    def emit(self, event: str, **fields: Any) -> None:
         if self.mark:
             line = json.dumps({"event": event, "time": round(time.time(), 3), **fields})
             sys.stdout.write(f"{self.mark}{line}\n")
             sys.stdout.flush()
 
-    def v2_playbook_on_start(self, playbook):
+    def v2_playbook_on_start(self, playbook: Any) -> None:
         name = os.path.basename(playbook._file_name)
         python = ".".join(map(str, sys.version_info[:3]))
         self.plays = [play._uuid for play in playbook.get_plays()]
         self.emit("playbook", name=name, plays=len(playbook.get_plays()), ansible=__version__, python=python)
 
-    def v2_playbook_on_play_start(self, play):
+    def v2_playbook_on_play_start(self, play: Any) -> None:
         variables = play.get_variable_manager()
         inventory = variables._inventory
         # Only the inventory has secrets by name: facts have keys such as systemd-ask-password-console.service. It is read before each play,
@@ -158,13 +158,13 @@ class CallbackModule(CallbackBase):
             self.filter.learn("", get_vars_from_inventory_sources(variables._loader, inventory._sources, [entity], "all"))
         self.emit("play", name=play.get_name(), number=self.plays.index(play._uuid) + 1 if play._uuid in self.plays else 0)
 
-    def v2_playbook_on_task_start(self, task, is_conditional):
+    def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         self.emit("task", name=task.get_name())
 
-    def v2_playbook_on_handler_task_start(self, task):
+    def v2_playbook_on_handler_task_start(self, task: Any) -> None:
         self.emit("task", name=task.get_name())
 
-    def result(self, result, status):
+    def result(self, result: Any, status: str) -> None:
         fields = {"host": result._host.get_name(), "status": status}
         if status in ("failed", "ignored", "unreachable"):
             fields["cause"] = {
@@ -179,24 +179,24 @@ class CallbackModule(CallbackBase):
         if not os.read(int(os.environ["JANGADA_ANSWERS"]), 1):
             raise KeyboardInterrupt
 
-    def v2_runner_on_ok(self, result):
+    def v2_runner_on_ok(self, result: Any) -> None:
         if is_action(result._task, "pause") and all(result._task.args.get(unit) is None for unit in ("seconds", "minutes")):
             self.pause(result)
         else:
             self.result(result, "changed" if result._result.get("changed") else "ok")
 
-    def v2_runner_on_failed(self, result, ignore_errors=False):
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         self.result(result, "ignored" if ignore_errors else "failed")
 
-    def v2_runner_on_skipped(self, result):
+    def v2_runner_on_skipped(self, result: Any) -> None:
         self.result(result, "skipped")
 
-    def v2_runner_on_unreachable(self, result):
+    def v2_runner_on_unreachable(self, result: Any) -> None:
         self.result(result, "unreachable")
 
-    def v2_runner_retry(self, result):
+    def v2_runner_retry(self, result: Any) -> None:
         content = result._result
         self.emit("retry", host=result._host.get_name(), attempt=content.get("attempts", 0), attempts=content.get("retries", 0))
 
-    def v2_playbook_on_stats(self, stats):
+    def v2_playbook_on_stats(self, stats: Any) -> None:
         self.emit("recap", hosts={host: stats.summarize(host) for host in sorted(stats.processed)})

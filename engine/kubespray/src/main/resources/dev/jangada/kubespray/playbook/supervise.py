@@ -20,7 +20,7 @@ answers, confirmations = os.pipe()
 process = subprocess.Popen(sys.argv[1:], stdin=subprocess.DEVNULL, pass_fds=[answers], env={**os.environ, "JANGADA_ANSWERS": str(answers)})
 
 
-def interrupt():
+def interrupt() -> None:
     for _ in sys.stdin.buffer:
         os.write(confirmations, b"y")
     # Typed passwords are in files beside this one until Ansible has read them, and who wrote them may be gone.

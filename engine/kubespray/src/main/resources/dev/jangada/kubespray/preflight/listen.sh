@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2086 # Lists are split into words.
 # Listens on free ports until standard input ends, so that other hosts can try to connect. Prints all ports on which this host listens.
 # Arguments: ADDRESS, then the ports.
 address=$1

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Prints what an install of Kubernetes must know of this host, one fact on each line. It changes nothing.
 # Arguments: NAME, the host's name in the inventory; ADDRESS, its address in the cluster, or an empty word.
 name=$1

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Holds this host for a run. Prints "taken", or "held" or "changed" and by whom. Ends with standard input, or when that was silent for too long:
 # the machine that holds the host may be gone. The lock ends with this process.
 # Arguments: FILE, the lock; HOLDER, who wants it; SEEN, who had it last when the run was planned; SECONDS, how long standard input may be silent.

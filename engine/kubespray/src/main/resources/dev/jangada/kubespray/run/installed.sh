@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Prints what Kubespray has installed on this host: the files that are there, versions, hashes of the CAs of the cluster, whether etcd runs and
 # which members it lists, the addresses that the components use, an unfinished recovery of etcd, and who has run Kubespray last.
 # It changes nothing. A kubelet that is a script is not asked for its version: it would start a container.

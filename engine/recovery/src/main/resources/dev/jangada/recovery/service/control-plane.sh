@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2086,SC2154 # Lists are split into words; functions.sh comes first, and sets the shared variables.
 # Stops and starts kubelet and the control plane of a host. The runtime is not asked: crictl may be missing, and without kubelet nothing
 # starts a container again.
 programs='kube-apiserver kube-controller-manager kube-scheduler'

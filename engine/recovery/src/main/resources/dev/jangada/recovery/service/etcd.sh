@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2086,SC2154 # Lists are split into words; functions.sh comes first, and sets the shared variables.
 # Stops and starts etcd. Arguments: UNIT DATA_DIRECTORY SETTINGS [INITIAL_CLUSTER [TOKEN]]. The unit is empty if kubelet runs etcd as a static pod.
 # SETTINGS is the environment file of a container or the manifest of a static pod, and empty for others.
 unit=$1 database=$2/member/snap/db settings=$3

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2015,SC2154 # "A && B || C" means "unless both, C"; functions.sh comes first, and sets the shared variables.
 # Remembers which certificates and keys of a host are replaced, and puts them back. Argument: the time that names what is kept; for "note" also
 # the paths.
 kept=.before-restore-$1 list=$state/certificates

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154 # functions.sh comes first, and sets the shared variables.
 # Puts new data in the place of a member's old data, which is only renamed. Everything is renamed beside its place, because that may be on a
 # disk of its own. Arguments: DATA_DIRECTORY LOG_DIRECTORY UNIT. The second is empty if the log is in the first, the third if kubelet runs etcd.
 data=$1 member=$1/member log=$2 unit=$3

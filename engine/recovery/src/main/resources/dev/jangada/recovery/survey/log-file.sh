@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sends a file of etcd's log, whose end is mostly zeros. Argument: FILE
 # What can be compressed is: the way may be slow. Else the zeros at the end stay here, and ten digits with the file's length are sent in the place
 # of the ten bytes with which the output of gzip begins.

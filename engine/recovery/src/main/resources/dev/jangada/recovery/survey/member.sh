@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Prints what is in the directories of an etcd member; changes nothing. Arguments: DATA_DIRECTORY LOG_DIRECTORY
 set -eu
 free() {
