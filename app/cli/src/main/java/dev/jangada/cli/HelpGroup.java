@@ -12,7 +12,7 @@ enum HelpGroup {
                     + " --namespace-selector --exclude-namespaces --field-selector --all-kinds --include-cluster-resources --system-namespaces"
                     + " --finished-jobs --node-owned"),
     EXISTING("--existing --force-conflicts --prune --prune-definitions --prune-volumes --confirm"),
-    CHANGES("--map --namespace-mapping --node-mapping --resource-modifiers --stopped --scale-to-zero --suspend-cronjobs"
+    CHANGES("--map --namespace-mapping --node-mapping --resource-modifiers --stopped"
             + " --keep-service-addresses --drop-finalizers --managed-fields --status"),
     VOLUMES("--volumes --no-volumes --wait-for-volumes"),
     /** Everything else. */

@@ -111,12 +111,12 @@ final class PlanOptions {
         choose(RestoreFlag.DROP_FINALIZERS, on);
     }
 
-    @Option(names = "--suspend-cronjobs", descriptionKey = "restore.suspend-cronjobs")
+    @Option(names = "--suspend-cronjobs", hidden = true)
     void suspendCronJobs(boolean on) {
         choose(RestoreFlag.SUSPEND_CRON_JOBS, on);
     }
 
-    @Option(names = "--scale-to-zero", descriptionKey = "restore.scale-to-zero")
+    @Option(names = "--scale-to-zero", hidden = true)
     void scaleToZero(boolean on) {
         choose(RestoreFlag.SCALE_TO_ZERO, on);
     }
