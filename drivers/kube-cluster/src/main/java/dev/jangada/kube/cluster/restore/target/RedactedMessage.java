@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The server's message about an object without the object's credentials: the server quotes the values that it refuses. */
 public final class RedactedMessage {
@@ -21,6 +22,9 @@ public final class RedactedMessage {
     private static final int MIN_LENGTH = 4;
 
     private static final String REDACTED = "(…)";
+
+    /** What the server adds about an immutable spec, as a unified diff or, before 1.34, as Go code. The plan has the fields. */
+    private static final Pattern DIFF = Pattern.compile("\\n(@@ |[ \u00a0]+&?core\\.).*", Pattern.DOTALL);
 
     private RedactedMessage() {}
 
@@ -31,13 +35,13 @@ public final class RedactedMessage {
                 : Reason.of(RestoreMessage.REFUSED, of(failure, object));
     }
 
-    /** The message with each credential replaced. */
+    /** The message on one line, with each credential replaced. */
     public static String of(ApiStatusException failure, KubeObject object) {
         String message = failure.getMessage();
         for (String credential : credentials(object)) {
             message = message.replace(credential, REDACTED);
         }
-        return message;
+        return DIFF.matcher(message).replaceFirst("").strip().replaceAll("\\s*\\n\\s*", " ");
     }
 
     private static Set<String> credentials(KubeObject object) {
