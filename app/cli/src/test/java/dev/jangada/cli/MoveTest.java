@@ -329,7 +329,8 @@ final class MoveTest {
     private static boolean runs(VolumeLab lab, String namespace) {
         return !lab.cluster()
                 .api()
-                .get("/api/v1/namespaces/" + namespace + "/pods?labelSelector=app")
+                .get("/api/v1/namespaces/" + namespace
+                        + "/pods?labelSelector=app&fieldSelector=status.phase!=Succeeded,status.phase!=Failed")
                 .path("items")
                 .isEmpty();
     }

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param omitted the PVCs whose data the settings of the backups exclude
  * @param workloads those that the switch stops
  * @param ofStopping what the user must know before they are stopped
- * @param objects the plan of the next restore, without volume data; empty if only volumes move
+ * @param objects the plan of the next restore, without volume data; empty if only volumes move, or the last one is unfinished
  * @param obstacles why the move cannot begin
  */
 public record MovePlan(

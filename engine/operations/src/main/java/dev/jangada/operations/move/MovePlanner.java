@@ -66,7 +66,7 @@ final class MovePlanner {
             }
             Optional<Plan> objects = Optional.empty();
             if (!sides.isOneCluster()) {
-                objects = Optional.of(objects(scratch, source, target));
+                objects = objects(scratch, source, target);
                 checkWhatStaysBehind(workloads);
             } else if (volumes.isEmpty() && obstacles.isEmpty()) {
                 obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_NO_VOLUME, request.names()));
@@ -193,7 +193,7 @@ final class MovePlanner {
                         MoveMessage.MOVE_HOST_PATH, workload.key().toString())));
     }
 
-    private Plan objects(RestoreFolder scratch, LiveSource source, LiveSource target) {
+    private Optional<Plan> objects(RestoreFolder scratch, LiveSource source, LiveSource target) {
         ClusterIdentity one = ClusterIdentity.of(source);
         ClusterIdentity other = ClusterIdentity.of(target);
         if (one.uid().isEmpty()
@@ -201,12 +201,10 @@ final class MovePlanner {
                 : one.uid().equals(other.uid())) {
             throw new Problem(ExitCode.USAGE, MoveMessage.MOVE_SAME_CLUSTER, sides.targetName());
         }
-        var copier = new ObjectCopier(
-                request,
-                sides.key(),
-                sides.journal()
-                        .map(journal -> new Steps(journal.folder()).begun(Steps.Kind.OBJECTS))
-                        .orElse(List.of()));
+        List<RestoreFolder> earlier = sides.journal()
+                .map(journal -> new Steps(journal.folder()).begun(Steps.Kind.OBJECTS))
+                .orElse(List.of());
+        var copier = new ObjectCopier(request, sides.key(), earlier);
         Application there = sides.application(target);
         Stream.concat(there.workloads().stream(), there.pvcs().stream())
                 .filter(object -> !copier.owns(object.key()))
@@ -227,16 +225,18 @@ final class MovePlanner {
                                 .hints()
                                 .command("jangada", "backup", "create", "-n", request.names(), "--volumes"))));
 
+        if (!earlier.isEmpty() && Steps.holdsPvcs(earlier.getLast())) {
+            // A plan would only say that its PVCs are in the way.
+            warnings.add(LocalizedMessage.of(MoveMessage.MOVE_FINISHES_FIRST));
+            return Optional.empty();
+        }
         Plan plan = copier.plan(scratch, source, target, Optional.empty());
         plan.header().obstacles().forEach(obstacle -> obstacles.add(quoted(obstacle)));
-        // An unfinished restore is resumed or undone first, and its PVCs are in the way only until then.
-        long impossible = copier.impossible(plan).stream()
-                .filter(object -> !copier.owns(object))
-                .count();
+        int impossible = copier.impossible(plan).size();
         if (impossible > 0) {
             obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_IMPOSSIBLE, impossible, sides.targetName()));
         }
-        return plan;
+        return Optional.of(plan);
     }
 
     private static LocalizedMessage quoted(Reason reason) {

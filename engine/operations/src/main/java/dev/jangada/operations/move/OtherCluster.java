@@ -8,7 +8,6 @@ import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
-import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Copies objects and volumes to another cluster. */
@@ -46,7 +44,7 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
     /** No other plan can take over the PVCs that wait for the data of a restore, so that one is resumed, or else undone. */
     private void finish(RestoreFolder earlier) {
         RestoreSummary summary = RestoreSummary.of(earlier);
-        if (summary.ended().isPresent() && !holdsPvcs(earlier)) {
+        if (summary.ended().isPresent() && !Steps.holdsPvcs(earlier)) {
             return;
         }
         Optional<ObjectSource> backup = Optional.of(summary.plan().header())
@@ -60,18 +58,10 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
         try (ObjectSource source = backup.get();
                 LiveSource live = sides.openTarget()) {
             List<RestoreReport.Failure> failures = restores.apply(earlier, source, live);
-            if (holdsPvcs(earlier)) {
+            if (Steps.holdsPvcs(earlier)) {
                 restores.requireNone(failures);
             }
         }
-    }
-
-    private static boolean holdsPvcs(RestoreFolder restore) {
-        RestoreProgress progress = RestoreProgress.of(restore.journal());
-        var holds = new AtomicBoolean();
-        Plan.open(restore.plan())
-                .entries((entry, number) -> holds.compareAndSet(false, entry.writesData() && !progress.isDone(number)));
-        return holds.get();
     }
 
     private boolean hasSameChanges(PlanHeader header) {

@@ -3,12 +3,15 @@ package dev.jangada.operations.move;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
+import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The restores of one move, in {@code steps/NUMBER-KIND/ID} of its folder. They are not among those of the user, who could otherwise resume
@@ -51,6 +54,15 @@ record Steps(JournalFolder move) {
 
     Optional<RestoreFolder> last(Kind kind) {
         return begun(kind).reversed().stream().findFirst();
+    }
+
+    /** Whether PVCs still wait for the data of a restore. */
+    static boolean holdsPvcs(RestoreFolder restore) {
+        RestoreProgress progress = RestoreProgress.of(restore.journal());
+        var holds = new AtomicBoolean();
+        Plan.open(restore.plan())
+                .entries((entry, number) -> holds.compareAndSet(false, entry.writesData() && !progress.isDone(number)));
+        return holds.get();
     }
 
     /** Makes a restore that was undone count as never begun. */
