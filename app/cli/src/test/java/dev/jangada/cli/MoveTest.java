@@ -141,7 +141,18 @@ final class MoveTest {
         assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
         assertThat(target.kubectl("get", "--namespace=shop", "pvc", "--output=jsonpath={..storageClassName}"))
                 .isEqualTo("local-volume local-volume");
+        source.kubectl("delete", "--namespace=shop", "deployment/web");
+        target.kubectl(
+                "delete",
+                "pv",
+                target.kubectl("get", "pv", "--output=jsonpath={.items[?(@.status.phase=='Released')].metadata.name}")
+                        .split(" ")[0]);
         for (String cluster : List.of("old", "new")) {
+            assertThat(user.run("jangada move -n shop --back --yes --cluster " + cluster)
+                            .exit())
+                    .as("the source is gone")
+                    .isEqualTo(ExitCode.REFUSED.code());
+            assertThat(runs(target, "shop")).isTrue();
             user.must("jangada backup create --cluster " + cluster);
             assertThat(user.run("jangada status --cluster " + cluster).stdout())
                     .doesNotContain("lacks its earlier files", "interrupted");

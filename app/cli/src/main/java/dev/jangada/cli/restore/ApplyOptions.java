@@ -74,7 +74,7 @@ final class ApplyOptions {
     }
 
     /** The option {@code --wait-for-volumes}, if the user's storage needs more than the default. */
-    Stream<String> longerWait() {
+    static Stream<String> longerWait(Duration waitForVolumes) {
         return Stream.of(waitForVolumes)
                 .filter(time -> time.compareTo(VOLUME_TIMEOUT) > 0)
                 .map(time -> "--wait-for-volumes=" + time.toSeconds() + "s");

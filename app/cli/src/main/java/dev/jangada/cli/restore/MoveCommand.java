@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +88,14 @@ public final class MoveCommand implements Callable<Integer> {
         var request = new MoveRequest(
                 jangada.globals().namespaces(), Optional.ofNullable(target), changes.mappings(), changes.rules());
         try (Move move = Move.open(repository.cluster(jangada), request, jangada.globals()::otherCluster)) {
-            var view = new MoveView(jangada.terminal(), move, output);
+            var view = new MoveView(
+                    jangada.terminal(),
+                    move,
+                    output,
+                    Stream.concat(
+                                    Stream.of("--allow-partial").filter(_ -> allowsPartial),
+                                    ApplyOptions.longerWait(waitForVolumes))
+                            .toList());
             try {
                 boolean isDone = goesBack ? goBack(move, view) : goOn(move, view);
                 return (isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code();

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Shows the steps and the state of a move, and its plans as text or JSON. */
 final class MoveView implements MoveListener {
@@ -30,11 +31,14 @@ final class MoveView implements MoveListener {
     private final Terminal terminal;
     private final Move move;
     private final RestoreOutput.Options options;
+    private final List<String> kept;
     private final MoveJson json = new MoveJson();
     private Progress progress;
     private boolean hasBegun;
 
-    MoveView(Terminal terminal, Move move, RestoreOutput.Options options) {
+    /** @param kept the options that the move does not remember, and that its next command needs too */
+    MoveView(Terminal terminal, Move move, RestoreOutput.Options options, List<String> kept) {
+        this.kept = kept;
         this.terminal = terminal;
         this.move = move;
         this.options = options;
@@ -91,23 +95,27 @@ final class MoveView implements MoveListener {
     }
 
     private List<LocalizedMessage> stateLines() {
-        var goOn = LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_CONTINUE, move.command("--switch"));
+        var goOn = LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_CONTINUE, command("--switch"));
         var back = LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_BACK, move.command("--back"));
         return switch (move.phase().orElse(MovePhase.RETURNED)) {
             case COPYING ->
                 List.of(
                         is(RestoreCommandMessage.MOVE_IS_COPYING),
-                        LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_CONTINUE, move.command()));
+                        LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_CONTINUE, command()));
             case PREPARED ->
                 List.of(
                         is(RestoreCommandMessage.MOVE_IS_PREPARED),
-                        LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_SWITCH, move.command("--switch")));
+                        LocalizedMessage.of(RestoreCommandMessage.MOVE_NEXT_SWITCH, command("--switch")));
             case SWITCHING -> List.of(is(RestoreCommandMessage.MOVE_IS_SWITCHING), goOn, back);
             case STARTING -> List.of(is(RestoreCommandMessage.MOVE_IS_STARTING), goOn, back);
             case MOVED -> List.of(is(RestoreCommandMessage.MOVE_IS_MOVED), back);
             case RETURNING -> List.of(is(RestoreCommandMessage.MOVE_IS_RETURNING), back);
             case RETURNED -> List.of(is(RestoreCommandMessage.MOVE_IS_RETURNED));
         };
+    }
+
+    private String command(String... more) {
+        return move.command(Stream.concat(Stream.of(more), kept.stream()).toArray(String[]::new));
     }
 
     private LocalizedMessage is(RestoreCommandMessage state) {

@@ -303,9 +303,10 @@ record RestoreRun(
     }
 
     private FollowUpCommand followUp(ApplyOptions options, boolean rehearsal) {
-        return followUp.resumingWith(
-                Stream.concat(Stream.of("--rehearsal").filter(_ -> rehearsal), options.longerWait())
-                        .toList());
+        return followUp.resumingWith(Stream.concat(
+                        Stream.of("--rehearsal").filter(_ -> rehearsal),
+                        ApplyOptions.longerWait(options.waitForVolumes))
+                .toList());
     }
 
     private int execute(ApplyOptions options, RestoreOutput output, ApplyRestore apply, boolean rehearsal) {

@@ -14,6 +14,9 @@ sealed interface Destination permits OtherCluster, OtherVolumes {
      */
     void copy(Supplier<MoveBackup> backup, boolean isLast);
 
+    /** @throws Problem if the source no longer has what the move has left there, so that going back would only stop the application */
+    void requireSource();
+
     /** Undoes what keeps the source from running on its own data, while both sides are stopped. */
     void revert();
 }

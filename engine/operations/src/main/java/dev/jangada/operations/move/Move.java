@@ -211,7 +211,7 @@ public final class Move implements AutoCloseable {
      */
     public ReadinessResult switchOver(Timeouts timeouts, MoveListener listener) {
         if (time(MovePhase.PREPARED).isEmpty()) {
-            // The first copy can take hours, and their changes must not be left for the downtime.
+            // The first copy can take hours, whose changes must not be left for the downtime.
             prepare(timeouts, listener);
         }
         if (journal().phase().isSourceRunning()) {
@@ -274,6 +274,10 @@ public final class Move implements AutoCloseable {
                             /* isLast= */ true);
             if (!sides.isOneCluster()) {
                 Sides.requireNone(source.running(), sourceName());
+                journal()
+                        .leave(Stream.concat(source.stopped().stream(), source.pvcs().stream())
+                                .filter(object -> !object.kind().equals("Job"))
+                                .map(KubeObject::key));
             }
         }
         enter(MovePhase.STARTING);
@@ -339,6 +343,9 @@ public final class Move implements AutoCloseable {
         boolean mustStopTarget = sides.isOneCluster()
                 ? new Steps(journal().folder()).last(Steps.Kind.SWAP).isPresent() && hasStoppedSource
                 : mayTargetRun() && !isTargetDown;
+        if (mayTargetRun() && journal().phase() != MovePhase.RETURNING) {
+            destination(timeouts, listener).requireSource();
+        }
         if (hasStoppedSource) {
             enter(MovePhase.RETURNING);
         }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** What a move has done. Each line is on the disk before the work that it announces. */
 final class MoveJournal implements WrittenVolumes {
@@ -32,6 +33,7 @@ final class MoveJournal implements WrittenVolumes {
     private final Map<String, ClusterIdentity> clusters = new HashMap<>();
     private Optional<MoveRequest> request = Optional.empty();
     private List<String> omitted = List.of();
+    private List<String> left = List.of();
     private MovePhase phase = MovePhase.COPYING;
     private boolean mayTargetRun;
 
@@ -65,6 +67,8 @@ final class MoveJournal implements WrittenVolumes {
                                     "",
                                     found.path("server").asText(),
                                     found.path("uid").asText())));
+        } else if (line.has("left")) {
+            left = line.path("left").valueStream().map(JsonNode::asText).toList();
         } else if (line.has("volume")) {
             writes.put(
                     line.path("volume").asText(),
@@ -96,6 +100,18 @@ final class MoveJournal implements WrittenVolumes {
                         .put("uid", cluster.uid()));
         omittedPvcs.forEach(pvc -> line.withArrayProperty("omitted").add(pvc.path()));
         append(line.set("request", next.toJson()));
+    }
+
+    /** Records the workloads and PVCs that stay in the source. */
+    void leave(Stream<ObjectKey> objects) {
+        ObjectNode line = Json.object();
+        objects.map(ObjectKey::toString).forEach(line.putArray("left")::add);
+        append(line);
+    }
+
+    /** What going back needs, as {@link ObjectKey#toString} names it. */
+    List<String> leftInSource() {
+        return left;
     }
 
     void enter(MovePhase next, Instant now) {

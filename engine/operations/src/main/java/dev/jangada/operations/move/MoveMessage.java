@@ -38,6 +38,8 @@ public enum MoveMessage implements Message {
     MOVE_WORKLOAD_RUNS,
     MOVE_POD_RUNS,
     MOVE_WENT_BACK,
+    MOVE_SOURCE_GONE,
+    MOVE_CANNOT_RETURN,
     MOVE_TARGET_UNKNOWN,
     MOVE_STAYS_STOPPED,
 }

@@ -10,6 +10,7 @@ import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies objects and volumes to another cluster. */
 record OtherCluster(Sides sides, StepRestores restores) implements Destination {
@@ -119,6 +122,22 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
                         .plan(folder, backup.source().toString(), overwrites, List.of(), backup);
                 restores.requireNone(restores.apply(folder, live, live));
             }
+        }
+    }
+
+    @Override
+    public void requireSource() {
+        try (LiveSource live = sides.openSource()) {
+            Application source = sides.application(live);
+            Set<String> found = Stream.concat(source.workloads().stream(), source.pvcs().stream())
+                    .map(object -> object.key().toString())
+                    .collect(Collectors.toSet());
+            restores.journal().leftInSource().stream()
+                    .filter(object -> !found.contains(object))
+                    .findFirst()
+                    .ifPresent(object -> {
+                        throw new Problem(ExitCode.REFUSED, MoveMessage.MOVE_SOURCE_GONE, object, sides.sourceName());
+                    });
         }
     }
 

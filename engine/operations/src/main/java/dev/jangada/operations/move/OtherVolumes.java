@@ -1,10 +1,14 @@
 package dev.jangada.operations.move;
 
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.plan.VolumeMovePlanner;
+import dev.jangada.operations.restore.PlannedRestore;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +45,23 @@ record OtherVolumes(Sides sides, StepRestores restores) implements Destination {
                         replacements,
                         backup);
         return folder;
+    }
+
+    @Override
+    public void requireSource() {
+        restores.steps().last(Steps.Kind.SWAP).ifPresent(swap -> {
+            try (PlannedRestore undo = restores.planUndo(swap)) {
+                undo.plan().entries((entry, _) -> {
+                    if (entry.action() == Action.CANNOT) {
+                        throw new Problem(
+                                ExitCode.REFUSED,
+                                MoveMessage.MOVE_CANNOT_RETURN,
+                                entry.target().path(),
+                                entry.reason().orElseThrow().toProblem(ExitCode.REFUSED));
+                    }
+                });
+            }
+        });
     }
 
     /** Gives the PVCs their old volumes again, and deletes the temporary ones. */

@@ -65,14 +65,18 @@ record StepRestores(
                         var _ = apply(again);
                     }
                 });
-        try (var undo = PlannedRestore.undo(
+        try (var undo = planUndo(done)) {
+            requireNone(apply(undo));
+        }
+    }
+
+    PlannedRestore planUndo(RestoreFolder done) {
+        return PlannedRestore.undo(
                 target.sources(),
                 target.restores(),
                 done,
                 SourceName.Live.CURRENT,
-                () -> steps().create(Steps.Kind.UNDO))) {
-            requireNone(apply(undo));
-        }
+                () -> steps().create(Steps.Kind.UNDO));
     }
 
     /** @throws Problem if there are failures, after the listener has got them */
