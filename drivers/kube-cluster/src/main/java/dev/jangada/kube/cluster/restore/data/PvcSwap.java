@@ -22,6 +22,8 @@ final class PvcSwap {
     /** What the volume controller, the scheduler and the resizer have noted about the old volume. */
     private static final Pattern OF_OLD_VOLUME = Pattern.compile("(pv|volume|volume[.]beta)[.]kubernetes[.]io/.*");
 
+    private static final String WAKE = "jangada.dev/binding";
+
     private final TargetObjects objects;
     private final PlanEntry entry;
     private final ObjectKey key;
@@ -109,6 +111,9 @@ final class PvcSwap {
         KubeObject pvc = live.get();
         String bound = DataMarks.volumeName(pvc);
         if (bound.equals(name)) {
+            if (phase(pvc.tree()).equals("Pending")) {
+                wakeVolumeController();
+            }
             return !HeldPvcs.isTerminating(pvc) && phase(pvc.tree()).equals("Bound");
         }
         if (isPlanned(pvc)) {
@@ -117,6 +122,12 @@ final class PvcSwap {
             throw new DataFailure(RestoreMessage.DATA_PVC_TAKEN);
         }
         return false;
+    }
+
+    /** After a conflict in the middle of a binding, the controller continues only at a change of the PVC, or 15 seconds later. */
+    private void wakeVolumeController() {
+        objects.update(key, pvc -> DataMarks.annotations(pvc).put(WAKE, "true"));
+        objects.update(key, pvc -> DataMarks.annotations(pvc).remove(WAKE));
     }
 
     private void create(String volume, Backoff.Pauses pauses) {
