@@ -37,7 +37,7 @@ public final class DataMarks {
     /** Annotation of a stopped workload, with the names of the PVCs that it waits for, separated by commas. */
     static final String STOPPED_FOR = "jangada.dev/stopped-for";
 
-    /** Annotation of a new volume that has got backed-up files, with the ID of the restore. */
+    /** Annotation of a volume that has got backed-up files, or that an undo has given back to its PVC, with the ID of the restore. */
     static final String RESTORED_BY = "jangada.dev/restored-by";
 
     private DataMarks() {}

@@ -311,7 +311,11 @@ public final class VolumeReplacer {
         if (!previous.isEmpty()) {
             part.inPlace.unmount();
             part.swap.bindTo(previous);
-            objects.updateVolume(previous, VolumeBodies::restorePolicy);
+            objects.updateVolume(previous, volume -> {
+                VolumeBodies.restorePolicy(volume);
+                // The next backup must not take its older files for a loss.
+                DataMarks.annotations(volume).put(DataMarks.RESTORED_BY, run.id);
+            });
         }
         finish(part);
     }
