@@ -185,12 +185,12 @@ groups:
             See which with "jangada status". If that was intended, the next backup ends this alert.
 
       - alert: JangadaOperationUnfinished
-        expr: max by (cluster) (jangada_status_findings{code=~"restore-interrupted|recovery-interrupted|recovery-unfinished"}) > 0
+        expr: max by (cluster) (jangada_status_findings{code=~"restore-interrupted|move-interrupted|recovery-interrupted|recovery-unfinished"}) > 0
         for: 30m
         labels:
           severity: warning
         annotations:
-          summary: 'A restore or an etcd recovery of {{ $labels.cluster }} has not finished'
+          summary: 'A restore, a move or an etcd recovery of {{ $labels.cluster }} has not finished'
           description: >-
             See how to resume it with "jangada status" on the machine that runs "jangada serve".
 

@@ -125,7 +125,9 @@ final class MoveTest {
                 .contains("configmap/second", "secret/registry", "adjusted=here", "10.77.", "shop.example.net")
                 .doesNotContain("configmap/first");
         assertThat(ofOtherTenants()).isEqualTo(tenants);
-        assertThat(user.must(page.get(1))).contains("has moved to new");
+        source.kubectl("scale", "--namespace=shop", "deployment/web", "--replicas=1");
+        assertThat(user.must(page.get(1))).contains("runs in both clusters", "has moved to new");
+        assertThat(runs(source, "shop")).isFalse();
         after.install("class=fast,domain=example.net,config=second,replicas=2");
 
         after.uploads("echo only here >late/other");
@@ -174,6 +176,10 @@ final class MoveTest {
                     before,
                     () -> watchingBothSides("killed", () -> {
                         killAt(at, move + " --switch");
+                        if (at == 4) {
+                            assertThat(user.run("jangada status --cluster old").stdout())
+                                    .contains("A move was interrupted");
+                        }
                         return user.must(move + (at % 2 == 0 ? " --back" : " --switch"));
                     }));
             Shop running = at % 2 == 0 ? before : before.in(target);
@@ -216,7 +222,9 @@ final class MoveTest {
             assertThat(shop.uploads(CHECKSUM)).isEqualTo(files);
         }
 
+        user.must("jangada backup create --cluster old");
         assertThat(user.must(move + " --back")).containsPattern("local/data-db-0: \\d+ changed files");
+        assertThat(user.must("jangada backup create --cluster old")).doesNotContain("lacks its earlier files");
         assertThat(volumesOf("local")).isEqualTo(volumes);
         assertThat(shop.database().orders()).isGreaterThanOrEqualTo(100);
     }
@@ -254,6 +262,32 @@ final class MoveTest {
         }
         assertThat(shop.database().orders()).isGreaterThanOrEqualTo(100);
         assertThat(runs(target, "refused")).isFalse();
+    }
+
+    @Test
+    void aTargetThatAnswersIsStoppedAndItsOwnJobsContinue() {
+        source.apply("cron", """
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata: {name: report}
+                spec:
+                  schedule: "@yearly"
+                  jobTemplate: {spec: {template: {metadata: {labels: {app: report}}, spec: {restartPolicy: Never,
+                    terminationGracePeriodSeconds: 1, containers: [{name: main, image: %s, command: [sleep, "3600"]}]}}}}
+                """.formatted(VolumeLab.SHELL_IMAGE));
+        String move = "jangada move -n cron --cluster old --yes";
+        String[] suspended = {
+            "get", "--namespace=cron", "cronjob/report", "job/own", "-o=jsonpath={.items[*].spec.suspend}"
+        };
+        user.must(move + " --to new --switch");
+        target.kubectl("create", "--namespace=cron", "job", "own", "--from=cronjob/report");
+
+        user.must(move + " --back --target-is-down");
+        assertThat(target.kubectl(suspended)).isEqualTo("true true");
+
+        target.kubectl("wait", "--for=delete", "pods", "--all", "--namespace=cron", "--timeout=1m");
+        user.must(move + " --switch");
+        assertThat(target.kubectl(suspended)).doesNotContain("true");
     }
 
     @Test

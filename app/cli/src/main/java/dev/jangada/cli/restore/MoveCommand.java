@@ -7,6 +7,8 @@ import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.FailureReport;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MovePhase;
 import dev.jangada.operations.move.MoveRequest;
@@ -119,8 +121,11 @@ public final class MoveCommand implements Callable<Integer> {
             if (switches && !dryRun.isOn() && phase.get() != MovePhase.MOVED) {
                 return view.result(move.switchOver(timeouts(), view));
             }
+            if (phase.get() == MovePhase.MOVED) {
+                return confirmEnd(move, view, switches);
+            }
             view.state();
-            return phase.get() == MovePhase.MOVED;
+            return false;
         }
         view.plan(move.plan(allowsPartial), switches);
         if (dryRun.isOn()) {
@@ -141,8 +146,7 @@ public final class MoveCommand implements Callable<Integer> {
 
     private boolean goBack(Move move, MoveView view) {
         if (move.phase().filter(phase -> phase != MovePhase.RETURNED).isEmpty()) {
-            view.state();
-            return true;
+            return confirmEnd(move, view, /* mayStop= */ true);
         }
         view.planBack(move.mayTargetRun() && !isTargetDown ? move.laterWrites() : List.of());
         if (dryRun.isOn()) {
@@ -151,6 +155,35 @@ public final class MoveCommand implements Callable<Integer> {
         }
         Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_BACK);
         return view.result(move.goBack(isTargetDown, timeouts(), view));
+    }
+
+    /** GitOps may have started the stopped side again, or a lost cluster may be back. */
+    private boolean confirmEnd(Move move, MoveView view, boolean mayStop) {
+        Optional<ObjectKey> twice;
+        try {
+            twice = move.runningTwice();
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+            jangada.terminal().note(RestoreCommandMessage.MOVE_NOT_CHECKED, problem);
+            twice = Optional.empty();
+        }
+        if (twice.isPresent()) {
+            jangada.terminal()
+                    .note(
+                            RestoreCommandMessage.MOVE_RUNS_TWICE,
+                            twice.get().toString(),
+                            move.stoppedSide(),
+                            move.command(goesBack ? "--back" : "--switch"));
+            if (!mayStop || dryRun.isOn()) {
+                return false;
+            }
+            Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_STOP, move.stoppedSide());
+            move.stopAgain(view);
+        }
+        view.state();
+        return true;
     }
 
     private Move.Timeouts timeouts() {

@@ -96,7 +96,10 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
     /** Says what going back does, and which writes the source lacks. */
     void printBack(List<LaterWrites> writes) {
         if (!move.mayTargetRun()) {
-            terminal.say(RestoreCommandMessage.MOVE_BACK_EARLY, move.sourceName(), isOneCluster(move));
+            terminal.say(
+                    RestoreCommandMessage.MOVE_BACK_EARLY,
+                    move.sourceName(),
+                    move.hasBegunSwap() ? 2 : isOneCluster(move));
             return;
         }
         terminal.say(RestoreCommandMessage.MOVE_BACK_PLAN, move.sourceName(), move.targetName(), isOneCluster(move));

@@ -221,6 +221,7 @@ public enum FindingType {
     OBJECTS_DELETED_EARLIER(note(OBJECTS)),
     OBJECTS_UNKNOWN(note(OBJECTS).unknown()),
     RESTORE_INTERRUPTED(degraded(RESTORES).incident().notifies(Topic.CLUSTER, "restores")),
+    MOVE_INTERRUPTED(degraded(RESTORES).incident().notifies(Topic.CLUSTER, "restores")),
     RESTORES_UNKNOWN(note(RESTORES).unknown()),
     RECOVERY_INTERRUPTED(degraded(RECOVERY).incident().notifies(Topic.CLUSTER, "recovery")),
     RECOVERY_UNFINISHED(degraded(RECOVERY).incident()),

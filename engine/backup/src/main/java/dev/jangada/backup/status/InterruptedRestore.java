@@ -9,4 +9,5 @@ import java.time.Instant;
  * @param clusterUid the UID of its target; empty if the user could not read it
  * @param server the API server of its target
  */
-public record InterruptedRestore(String id, String source, Instant began, String clusterUid, String server) {}
+public record InterruptedRestore(String id, String source, Instant began, String clusterUid, String server)
+        implements Interrupted {}

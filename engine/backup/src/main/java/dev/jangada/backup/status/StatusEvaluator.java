@@ -88,30 +88,43 @@ final class StatusEvaluator {
     }
 
     /**
-     * Reports the interrupted restores into this cluster. Each lasts until it is resumed, undone or removed.
+     * Reports the interrupted restores into this cluster, and the moves from it. Each lasts until it is resumed, undone or removed.
      *
      * @param uid the UID of the cluster, if known
      * @param server the address of its API server, if known
      */
-    void restores(Supplier<List<InterruptedRestore>> restores, Optional<String> uid, Optional<String> server) {
+    void restores(Supplier<List<Interrupted>> restores, Optional<String> uid, Optional<String> server) {
         try {
-            for (InterruptedRestore restore : restores.get()) {
-                boolean isThisCluster = uid.isEmpty() || restore.clusterUid().isEmpty()
-                        ? server.filter(restore.server()::equals).isPresent()
-                        : uid.get().equals(restore.clusterUid());
-                if (isThisCluster) {
-                    add(
-                            new NextStep.OpenRestore(restore.id()),
-                            FindingType.RESTORE_INTERRUPTED,
-                            restore.id(),
-                            restore.source(),
-                            seconds(restore.began()),
-                            order.next().line("jangada", "restore", "resume", restore.id()),
-                            order.next().line("jangada", "restore", "remove", restore.id(), "--force"));
+            for (Interrupted work : restores.get()) {
+                switch (work) {
+                    case InterruptedRestore restore -> restore(restore, uid, server);
+                    case InterruptedMove(String namespaces, Instant stopped) ->
+                        add(
+                                FindingType.MOVE_INTERRUPTED,
+                                namespaces,
+                                seconds(stopped),
+                                order.next().line("jangada", "move", "-n", namespaces, "--switch"),
+                                order.next().line("jangada", "move", "-n", namespaces, "--back"));
                 }
             }
         } catch (Problem unreadable) {
             add(FindingType.RESTORES_UNKNOWN, unreadable);
+        }
+    }
+
+    private void restore(InterruptedRestore restore, Optional<String> uid, Optional<String> server) {
+        boolean isThisCluster = uid.isEmpty() || restore.clusterUid().isEmpty()
+                ? server.filter(restore.server()::equals).isPresent()
+                : uid.get().equals(restore.clusterUid());
+        if (isThisCluster) {
+            add(
+                    new NextStep.OpenRestore(restore.id()),
+                    FindingType.RESTORE_INTERRUPTED,
+                    restore.id(),
+                    restore.source(),
+                    seconds(restore.began()),
+                    order.next().line("jangada", "restore", "resume", restore.id()),
+                    order.next().line("jangada", "restore", "remove", restore.id(), "--force"));
         }
     }
 

@@ -54,7 +54,7 @@ public record StatusRequest(
         Duration limit,
         Supplier<Duration> asked,
         NextCommand next,
-        Supplier<List<InterruptedRestore>> restores,
+        Supplier<List<Interrupted>> restores,
         Optional<RecoveryLookup> recoveries,
         Setup setup) {
 

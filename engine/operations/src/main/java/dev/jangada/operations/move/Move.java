@@ -1,5 +1,6 @@
 package dev.jangada.operations.move;
 
+import dev.jangada.backup.status.InterruptedMove;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
@@ -74,7 +75,7 @@ public final class Move implements AutoCloseable {
                         .anyMatch(name -> !Glob.of(name).isLiteral() || Sanitizer.SYSTEM_NAMESPACES.contains(name))) {
             throw new Problem(ExitCode.USAGE, MoveMessage.MOVE_WHICH_NAMESPACES);
         }
-        var moves = new JournalFolders(source.stateFolder().resolve("moves"));
+        JournalFolders moves = folders(source);
         Optional<MoveJournal> earlier =
                 MoveJournal.newest(moves, asked.namespaces()).filter(journal -> isContinued(journal, asked, source));
         MoveRequest request =
@@ -84,6 +85,22 @@ public final class Move implements AutoCloseable {
                 moves, new Sides(request, source, request.target().map(clusters).orElse(source), Optional.empty()));
         earlier.ifPresent(journal -> move.lock(journal.folder()));
         return move;
+    }
+
+    /** The moves from a cluster that may have left their application down. */
+    public static List<InterruptedMove> interrupted(Cluster source) {
+        return folders(source).list().stream()
+                .filter(folder -> !folder.isRunning())
+                .map(MoveJournal::new)
+                .filter(journal -> !journal.phase().isSourceRunning() && journal.phase() != MovePhase.MOVED)
+                .map(journal -> new InterruptedMove(
+                        journal.request().names(),
+                        journal.time(MovePhase.SWITCHING).orElseThrow()))
+                .toList();
+    }
+
+    private static JournalFolders folders(Cluster source) {
+        return new JournalFolders(source.stateFolder().resolve("moves"));
     }
 
     /** Until the switch, a move to another cluster can get other mappings. Volumes that move within one have their classes already. */
@@ -220,8 +237,7 @@ public final class Move implements AutoCloseable {
         if (journal().phase() == MovePhase.RETURNING) {
             throw new Problem(ExitCode.REFUSED, MoveMessage.MOVE_IS_RETURNING, command("--back"));
         }
-        Optional<RestoreSummary> swap =
-                new Steps(journal().folder()).last(Steps.Kind.SWAP).map(RestoreSummary::of);
+        Optional<RestoreSummary> swap = steps().last(Steps.Kind.SWAP).map(RestoreSummary::of);
         if (!mayTargetRun() && swap.filter(RestoreSummary::complete).isPresent()) {
             enter(MovePhase.STARTING);
         }
@@ -246,8 +262,12 @@ public final class Move implements AutoCloseable {
                 if (!sides.isOneCluster()) {
                     Sides.requireNone(stopped.running(), sourceName());
                 }
-                // A Job of the target may have finished in the source since it was copied.
-                return start(target, stopped.stopped(), timeouts);
+                // A copied Job may have finished in the source since. One of the target's own would block its CronJob.
+                var copier = new ObjectCopier(request(), sides.key(), steps().begun(Steps.Kind.OBJECTS));
+                Stream<KubeObject> own =
+                        sides.application(target).stopped().stream().filter(copier::isMadeByCopy);
+                return start(
+                        target, Stream.concat(stopped.stopped().stream(), own).toList(), timeouts);
             }
         });
         if (result.isReady()) {
@@ -296,6 +316,11 @@ public final class Move implements AutoCloseable {
         }
     }
 
+    /** Whether a PVC may have got its new volume, which going back then retains. */
+    public boolean hasBegunSwap() {
+        return steps().last(Steps.Kind.SWAP).isPresent();
+    }
+
     /** Whether going back stops a target that may have taken writes. */
     public boolean mayTargetRun() {
         return sides.journal().filter(MoveJournal::mayTargetRun).isPresent();
@@ -335,21 +360,21 @@ public final class Move implements AutoCloseable {
     /**
      * Stops the target, and starts the source on the data that it had at the switch. Before a switch, it only ends the move.
      *
-     * @param isTargetDown whether the user confirms that another cluster, which cannot be reached, runs nothing
+     * @param isTargetDown whether the user confirms that another cluster runs nothing if it cannot be reached
      * @throws Problem if the target cannot be stopped, or the source not started
      */
     public ReadinessResult goBack(boolean isTargetDown, Timeouts timeouts, MoveListener listener) {
         boolean hasStoppedSource = !journal().phase().isSourceRunning();
-        boolean mustStopTarget = sides.isOneCluster()
-                ? new Steps(journal().folder()).last(Steps.Kind.SWAP).isPresent() && hasStoppedSource
-                : mayTargetRun() && !isTargetDown;
+        boolean mustStopTarget = sides.isOneCluster() ? hasBegunSwap() && hasStoppedSource : mayTargetRun();
         if (mayTargetRun() && journal().phase() != MovePhase.RETURNING) {
             destination(timeouts, listener).requireSource();
         }
         if (hasStoppedSource) {
             enter(MovePhase.RETURNING);
         }
-        if (mustStopTarget) {
+        if (mustStopTarget && isTargetDown && !sides.isOneCluster()) {
+            sides.stopTargetIfItAnswers();
+        } else if (mustStopTarget) {
             try (LiveSource target = sides.openTarget()) {
                 stop(sides.application(target), targetName(), listener);
             }
@@ -365,6 +390,37 @@ public final class Move implements AutoCloseable {
         }
         enter(MovePhase.RETURNED);
         return result;
+    }
+
+    /**
+     * What runs on the side that a finished move has stopped, while the other side runs too.
+     *
+     * @throws Problem if a cluster cannot be read
+     */
+    public Optional<ObjectKey> runningTwice() {
+        if (sides.isOneCluster() || time(MovePhase.STARTING).isEmpty()) {
+            return Optional.empty();
+        }
+        try (LiveSource source = sides.openSource();
+                LiveSource target = sides.openTarget()) {
+            Optional<KubeObject> inSource = sides.application(source).running();
+            Optional<KubeObject> inTarget = sides.application(target).running();
+            return (mayTargetRun() ? inSource : inTarget)
+                    .filter(_ -> inSource.isPresent() && inTarget.isPresent())
+                    .map(KubeObject::key);
+        }
+    }
+
+    /** The cluster that a finished move has stopped. */
+    public String stoppedSide() {
+        return mayTargetRun() ? sourceName() : targetName();
+    }
+
+    /** @throws Problem if the {@link #stoppedSide} cannot be stopped */
+    public void stopAgain(MoveListener listener) {
+        try (LiveSource live = mayTargetRun() ? sides.openSource() : sides.openTarget()) {
+            stop(sides.application(live), stoppedSide(), listener);
+        }
     }
 
     private static void stop(Application application, String cluster, MoveListener listener) {
@@ -412,6 +468,10 @@ public final class Move implements AutoCloseable {
             cleanup.push(repository::close);
         }
         return repository;
+    }
+
+    private Steps steps() {
+        return new Steps(journal().folder());
     }
 
     private MoveJournal journal() {

@@ -207,7 +207,7 @@ final class MovePlanner {
         var copier = new ObjectCopier(request, sides.key(), earlier);
         Application there = sides.application(target);
         Stream.concat(there.workloads().stream(), there.pvcs().stream())
-                .filter(object -> !copier.owns(object.key()))
+                .filter(object -> !copier.owns(object.key()) && !copier.isMadeByCopy(object))
                 .findFirst()
                 .map(object -> LocalizedMessage.of(
                         MoveMessage.MOVE_TARGET_IN_USE,

@@ -13,7 +13,9 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.VolumeBackups;
 import dev.jangada.kube.cluster.restore.plan.Planner;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.dump.convert.VersionConverter;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.compare.Fingerprint;
@@ -61,6 +63,12 @@ final class ObjectCopier {
     /** Whether the move has created or replaced an object of the target. */
     boolean owns(ObjectKey object) {
         return written.containsKey(object);
+    }
+
+    /** Whether a copied workload has made an object in the target, as a CronJob makes Jobs. */
+    boolean isMadeByCopy(KubeObject object) {
+        return !owns(object.key())
+                && PodTemplates.controller(object).filter(this::owns).isPresent();
     }
 
     /**

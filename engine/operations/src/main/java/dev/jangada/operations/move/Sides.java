@@ -1,5 +1,6 @@
 package dev.jangada.operations.move;
 
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
 import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
@@ -82,6 +83,17 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
         }
     }
 
+    /** Does not wait for Pods, whose nodes may be gone. */
+    void stopTargetIfItAnswers() {
+        try (LiveSource live = openTarget()) {
+            application(live).stop();
+        } catch (Problem down) {
+            if (Interruption.caused(down)) {
+                throw down;
+            }
+        }
+    }
+
     static void requireNone(Optional<KubeObject> running, String cluster) {
         running.ifPresent(object -> {
             throw new Problem(null, ExitCode.FAILED, runs(object, cluster));
@@ -95,7 +107,8 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
                         MoveMessage.MOVE_WORKLOAD_RUNS,
                         object.key().toString(),
                         cluster,
-                        Application.startedBy(object));
+                        Application.startedBy(object),
+                        object.key().namespace());
     }
 
     /** The new places of the volumes that move within the cluster. */

@@ -3,6 +3,7 @@ package dev.jangada.operations.status;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.ControlPlaneStatus;
+import dev.jangada.backup.status.Interrupted;
 import dev.jangada.backup.status.InterruptedRestore;
 import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
@@ -17,12 +18,12 @@ import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.ObjectNames;
 import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.move.Move;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Collects the status of a cluster, or of a part of it.
@@ -107,7 +109,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
         // The check of the hosts already warns about the inventory.
         var recoveries = new ProcedureFinder(cluster.withDialog(Notices.SILENT, UserPrompt.NONE));
         return request.protection(cluster.repository().isConfigured() ? Optional.of(backups) : Optional.empty(), clock)
-                .unfinished(() -> interrupted(cluster.restores()), recoveries::unfinished)
+                .unfinished(() -> interrupted(cluster), recoveries::unfinished)
                 .build();
     }
 
@@ -207,18 +209,17 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
         return ClusterStatus.of(request.build(), clock);
     }
 
-    private static List<InterruptedRestore> interrupted(Restores restores) {
-        return restores.unfinished().stream()
-                .map(restore -> {
-                    PlanHeader plan = restore.plan().header();
-                    return new InterruptedRestore(
-                            restore.folder().id(),
-                            plan.origin(),
-                            restore.began().orElse(plan.created()),
-                            plan.target().uid(),
-                            plan.target().server());
-                })
-                .toList();
+    private static List<Interrupted> interrupted(Cluster cluster) {
+        Stream<Interrupted> restores = cluster.restores().unfinished().stream().map(restore -> {
+            PlanHeader plan = restore.plan().header();
+            return new InterruptedRestore(
+                    restore.folder().id(),
+                    plan.origin(),
+                    restore.began().orElse(plan.created()),
+                    plan.target().uid(),
+                    plan.target().server());
+        });
+        return Stream.concat(restores, Move.interrupted(cluster).stream()).toList();
     }
 
     private static List<Host> known(Optional<HostsOpener> hosts) {

@@ -2,7 +2,7 @@ package dev.jangada.operations.status;
 
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.schedule.RunStatusFile;
-import dev.jangada.backup.status.InterruptedRestore;
+import dev.jangada.backup.status.Interrupted;
 import dev.jangada.backup.status.Setup;
 import dev.jangada.backup.status.StatusRequest;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
@@ -28,7 +28,7 @@ final class StatusRequestBuilder {
     private Optional<AgeLimit> maxAge = Optional.empty();
     private Optional<AgeLimit> verifiedMaxAge = Optional.empty();
     private Setup setup = Setup.NONE;
-    private Supplier<List<InterruptedRestore>> restores = List::of;
+    private Supplier<List<Interrupted>> restores = List::of;
     private Optional<StatusRequest.RecoveryLookup> recoveries = Optional.empty();
 
     StatusRequestBuilder(Cluster cluster, String name, Duration timeout) {
@@ -68,8 +68,7 @@ final class StatusRequestBuilder {
     }
 
     /** Looks for restores and recoveries that have not ended. */
-    StatusRequestBuilder unfinished(
-            Supplier<List<InterruptedRestore>> interrupted, StatusRequest.RecoveryLookup lookup) {
+    StatusRequestBuilder unfinished(Supplier<List<Interrupted>> interrupted, StatusRequest.RecoveryLookup lookup) {
         restores = interrupted;
         recoveries = Optional.of(lookup);
         return this;
