@@ -141,9 +141,9 @@ class OtherClusterTest {
                     + " --map node:old=new,host:example.org=example.net,image:docker.io/bitnami=mirror.test/old");
 
             String fields =
-                    "get sts/db pvc/files ingress/web -n shop -o=jsonpath={..storageClassName},{..ingressClassName},{..host},{..image},{..value},{..nodeSelector.*}";
+                    "get sts/db pvc/files ingress/web -n shop -o=jsonpath={..storageClassName},{..ingressClassName},{..host},{..image},{..value},{..nodeSelector.disk},{..nodeSelector.kubernetes\\.io/hostname}";
             String expected =
-                    "new-disks new-disks,new-proxy,www.example.net,mirror.test/old/postgresql:17,https://www.example.net,old new";
+                    "new-disks new-disks,new-proxy,www.example.net,mirror.test/old/postgresql:17,https://www.example.net,old,new";
             assertThat(kubectl(target, fields)).isEqualTo(expected);
             assertThat(kubectl(target, "get storageclasses,ingressclasses -o=name"))
                     .doesNotContain("old");
