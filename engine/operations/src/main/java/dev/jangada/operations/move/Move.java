@@ -1,6 +1,5 @@
 package dev.jangada.operations.move;
 
-import dev.jangada.backup.status.InterruptedMove;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
@@ -16,6 +15,8 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupVolumes;
+import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.movestate.Moves;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -75,7 +76,7 @@ public final class Move implements AutoCloseable {
                         .anyMatch(name -> !Glob.of(name).isLiteral() || Sanitizer.SYSTEM_NAMESPACES.contains(name))) {
             throw new Problem(ExitCode.USAGE, MoveMessage.MOVE_WHICH_NAMESPACES);
         }
-        JournalFolders moves = folders(source);
+        JournalFolders moves = Moves.folders(source);
         Optional<MoveJournal> earlier =
                 MoveJournal.newest(moves, asked.namespaces()).filter(journal -> isContinued(journal, asked, source));
         MoveRequest request =
@@ -85,22 +86,6 @@ public final class Move implements AutoCloseable {
                 moves, new Sides(request, source, request.target().map(clusters).orElse(source), Optional.empty()));
         earlier.ifPresent(journal -> move.lock(journal.folder()));
         return move;
-    }
-
-    /** The moves from a cluster that may have left their application down. */
-    public static List<InterruptedMove> interrupted(Cluster source) {
-        return folders(source).list().stream()
-                .filter(folder -> !folder.isRunning())
-                .map(MoveJournal::new)
-                .filter(journal -> !journal.phase().isSourceRunning() && journal.phase() != MovePhase.MOVED)
-                .map(journal -> new InterruptedMove(
-                        journal.request().names(),
-                        journal.time(MovePhase.SWITCHING).orElseThrow()))
-                .toList();
-    }
-
-    private static JournalFolders folders(Cluster source) {
-        return new JournalFolders(source.stateFolder().resolve("moves"));
     }
 
     /** Until the switch, a move to another cluster can get other mappings. Volumes that move within one have their classes already. */

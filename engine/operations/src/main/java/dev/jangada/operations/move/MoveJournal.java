@@ -8,6 +8,7 @@ import dev.jangada.files.journal.JournalFolders;
 import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.operations.movestate.MovePhase;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.restore.WrittenVolumes;
@@ -76,7 +77,7 @@ final class MoveJournal implements WrittenVolumes {
                             line.path("backup").asText(),
                             Instant.parse(line.path("newestChange").asText())));
         }
-        MovePhase.parse(line.path("phase").asText()).ifPresent(next -> {
+        MovePhase.of(line).ifPresent(next -> {
             phase = next;
             times.put(next, Instant.parse(line.path("time").asText()));
             mayTargetRun = next == MovePhase.STARTING || (mayTargetRun && next != MovePhase.RETURNED);

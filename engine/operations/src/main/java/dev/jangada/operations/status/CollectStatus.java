@@ -23,7 +23,7 @@ import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
-import dev.jangada.operations.move.Move;
+import dev.jangada.operations.movestate.Moves;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -219,7 +219,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                     plan.target().uid(),
                     plan.target().server());
         });
-        return Stream.concat(restores, Move.interrupted(cluster).stream()).toList();
+        return Stream.concat(restores, Moves.interrupted(cluster).stream()).toList();
     }
 
     private static List<Host> known(Optional<HostsOpener> hosts) {

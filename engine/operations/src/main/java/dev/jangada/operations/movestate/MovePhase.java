@@ -1,5 +1,6 @@
-package dev.jangada.operations.move;
+package dev.jangada.operations.movestate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +37,9 @@ public enum MovePhase {
         return this == COPYING || this == PREPARED || this == RETURNED;
     }
 
-    static Optional<MovePhase> parse(String code) {
+    /** The phase that a line of the journal enters, if any. */
+    public static Optional<MovePhase> of(JsonNode line) {
+        String code = line.path("phase").asText();
         return Stream.of(values()).filter(phase -> phase.code.equals(code)).findFirst();
     }
 }
