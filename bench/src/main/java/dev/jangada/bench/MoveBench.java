@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record MoveBench(Path jangada, Path folder, VolumeLab source, VolumeLab target) {
 
     /** A backup reads files again until they have reached this age. Those of a real application have. */
-    private static final Duration SETTLED = Transfer.DEFAULT.settleTime();
+    private static final Duration FILE_AGE = Transfer.DEFAULT.settleTime();
 
     static void run(List<Integer> megabytes, Path jangada, Path scratch) throws IOException {
         Path folder = Files.createTempDirectory(scratch, "move-");
@@ -61,8 +61,8 @@ record MoveBench(Path jangada, Path folder, VolumeLab source, VolumeLab target) 
         }
         Instant written = Instant.now();
         Wait.until(
-                SETTLED.multipliedBy(2),
-                () -> Instant.now().isAfter(written.plus(SETTLED)),
+                FILE_AGE.multipliedBy(2),
+                () -> Instant.now().isAfter(written.plus(FILE_AGE)),
                 () -> new LabException("the clock stands still"));
         System.out.println("| files | changed | stop, copy, start | move | ratio |\n" + "|---".repeat(5) + "|");
         for (int megabytes : sizes) {

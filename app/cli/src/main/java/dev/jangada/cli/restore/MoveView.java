@@ -127,7 +127,7 @@ final class MoveView implements MoveListener {
                 move.downtime().orElse(Duration.ZERO));
     }
 
-    /** Prints the JSON document, also after a failure. */
+    /** Prints the JSON document, even after a failure. */
     void finish() throws IOException {
         if (options.isJson()) {
             JsonOutput.print(terminal, json.of(move));

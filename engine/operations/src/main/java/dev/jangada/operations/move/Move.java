@@ -228,7 +228,7 @@ public final class Move implements AutoCloseable {
         }
         if (!mayTargetRun()) {
             if (swap.isPresent()) {
-                // Whoever has started it may have written to old and to new volumes, so only the user can choose.
+                // A started workload may have written to old and to new volumes, so only the user can choose.
                 sides.requireTargetStopped();
             }
             try {

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The workloads and PVCs of some namespaces, which are stopped and started together. Every method reads the cluster anew, can be
+ * The workloads and PVCs of some namespaces, which are stopped and started together. Every method reads the cluster again, can be
  * repeated, and throws a {@link Problem} if the API server refuses.
  */
 public final class Application {
