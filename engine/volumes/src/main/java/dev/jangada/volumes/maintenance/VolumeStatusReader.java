@@ -116,6 +116,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
     }
 
     private static void noteInstants(VolumeRun run, Map<String, LocalizedMessage> apart) {
+        run.stored().forEach(volume -> apart.remove(volume.summary().name().namespace()));
 
         run.stored()
                 .forEach(volume -> volume.warnings().stream()
