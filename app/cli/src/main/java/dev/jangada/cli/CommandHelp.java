@@ -57,6 +57,7 @@ final class CommandHelp extends Help {
             entry("serve", FLEET, CLUSTER, NAMESPACE, ETCD_SOURCE),
             entry("dump", CLUSTER, NAMESPACE, ETCD_SOURCE),
             entry("restore", CLUSTER, NAMESPACE, ETCD_SOURCE, QUESTION),
+            entry("move", FLEET, NAMESPACE, QUESTION),
             entry("restore plan", CLUSTER, NAMESPACE, ETCD_SOURCE),
             entry("restore resume", CLUSTER, ETCD_SOURCE, QUESTION),
             entry("restore undo", CLUSTER, QUESTION),
