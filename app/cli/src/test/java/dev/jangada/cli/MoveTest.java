@@ -288,6 +288,20 @@ final class MoveTest {
         target.kubectl("wait", "--for=delete", "pods", "--all", "--namespace=cron", "--timeout=1m");
         user.must(move + " --switch");
         assertThat(target.kubectl(suspended)).doesNotContain("true");
+
+        target.kubectl(
+                "delete",
+                "--namespace=cron",
+                "cronjob/report",
+                "job/own",
+                "--cascade=foreground",
+                "--ignore-not-found");
+        source.kubectl("patch", "--namespace=cron", "cronjob/report", "--patch={\"spec\":{\"suspend\":false}}");
+        CommandResult repeated = user.run(move + " --switch");
+        assertThat(repeated.exit()).isEqualTo(ExitCode.INCOMPLETE.code());
+        assertThat(repeated.stdout() + repeated.stderr())
+                .contains("runs only in old")
+                .doesNotContain("stays stopped");
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.jangada.cli.common.DurationText;
 import dev.jangada.cli.common.FailureReport;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.concurrent.Interruption;
-import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MoveRequest;
 import dev.jangada.operations.movestate.MovePhase;
@@ -159,21 +158,31 @@ public final class MoveCommand implements Callable<Integer> {
 
     /** GitOps may have started the stopped side again, or a lost cluster may be back. */
     private boolean confirmEnd(Move move, MoveView view, boolean mayStop) {
-        Optional<ObjectKey> twice;
+        Optional<Move.Restarted> restarted;
         try {
-            twice = move.runningTwice();
+            restarted = move.restarted();
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;
             }
             jangada.terminal().note(RestoreCommandMessage.MOVE_NOT_CHECKED, problem);
-            twice = Optional.empty();
+            return false;
         }
-        if (twice.isPresent()) {
+        if (restarted.isPresent()) {
+            String object = restarted.get().object().toString();
+            if (restarted.get().isOnlySide()) {
+                jangada.terminal()
+                        .note(
+                                RestoreCommandMessage.MOVE_RUNS_ON_WRONG_SIDE,
+                                object,
+                                move.stoppedSide(),
+                                move.command(goesBack ? "--switch" : "--back"));
+                return false;
+            }
             jangada.terminal()
                     .note(
                             RestoreCommandMessage.MOVE_RUNS_TWICE,
-                            twice.get().toString(),
+                            object,
                             move.stoppedSide(),
                             move.command(goesBack ? "--back" : "--switch"));
             if (!mayStop || dryRun.isOn()) {

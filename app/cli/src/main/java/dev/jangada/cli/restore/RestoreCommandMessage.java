@@ -16,6 +16,7 @@ enum RestoreCommandMessage implements Message {
     MOVE_ASK_SWITCH,
     MOVE_ASK_BACK,
     MOVE_RUNS_TWICE,
+    MOVE_RUNS_ON_WRONG_SIDE,
     MOVE_ASK_STOP,
     MOVE_NOT_CHECKED,
     MOVE_BACK_EARLY,

@@ -378,11 +378,18 @@ public final class Move implements AutoCloseable {
     }
 
     /**
-     * What runs on the side that a finished move has stopped, while the other side runs too.
+     * Something that runs on the side that a finished move has stopped.
+     *
+     * @param isOnlySide whether nothing runs on the other side, so that stopping it would take the application down
+     */
+    public record Restarted(ObjectKey object, boolean isOnlySide) {}
+
+    /**
+     * Looks at the {@link #stoppedSide}.
      *
      * @throws Problem if a cluster cannot be read
      */
-    public Optional<ObjectKey> runningTwice() {
+    public Optional<Restarted> restarted() {
         if (sides.isOneCluster() || time(MovePhase.STARTING).isEmpty()) {
             return Optional.empty();
         }
@@ -391,8 +398,7 @@ public final class Move implements AutoCloseable {
             Optional<KubeObject> inSource = sides.application(source).running();
             Optional<KubeObject> inTarget = sides.application(target).running();
             return (mayTargetRun() ? inSource : inTarget)
-                    .filter(_ -> inSource.isPresent() && inTarget.isPresent())
-                    .map(KubeObject::key);
+                    .map(object -> new Restarted(object.key(), inSource.isEmpty() || inTarget.isEmpty()));
         }
     }
 
