@@ -188,6 +188,9 @@ public final class Tab {
         if (!run("typeof axe === 'object'").asBoolean()) {
             run(Files.readString(Parts.path("axe-core")) + ";0");
         }
+        // Colours that are still changing after a switch of the theme are not those that a user reads.
+        run(
+                "new Promise(requestAnimationFrame).then(() => document.getAnimations().filter(one => one instanceof CSSTransition).forEach(one => one.finish()))");
         JsonNode found = run(AXE);
         return found.valueStream().map(JsonNode::asText).toList();
     }
