@@ -67,6 +67,7 @@ final class CommandHelp extends Help {
             entry("volumes cat", NAMESPACE),
             entry("volumes restore", CLUSTER, NAMESPACE, QUESTION),
             entry("volumes rebind", CLUSTER, QUESTION),
+            entry("images import", FLEET, CLUSTER, NAMESPACE, QUESTION),
             entry("backup create", CLUSTER, NAMESPACE, ETCD_KEYS),
             entry("backup record", CLUSTER, NAMESPACE, ETCD_KEYS),
             entry("hosts restore", QUESTION),

@@ -13,6 +13,7 @@ import dev.jangada.cli.config.ConfigCommand;
 import dev.jangada.cli.demo.DemoCommand;
 import dev.jangada.cli.etcd.EtcdCommand;
 import dev.jangada.cli.hosts.HostsCommand;
+import dev.jangada.cli.images.ImagesCommand;
 import dev.jangada.cli.notify.NotifyCommand;
 import dev.jangada.cli.objects.DiffCommand;
 import dev.jangada.cli.objects.DumpCommand;
@@ -76,6 +77,7 @@ final class JangadaCommand extends CommandGroup {
                 .put("restore", () -> RestoreCommand.line(jangada, commands))
                 .put("move", () -> new MoveCommand(jangada))
                 .put("volumes", () -> VolumesCommand.line(jangada, commands))
+                .put("images", () -> ImagesCommand.line(jangada, commands))
                 .put("backup", () -> BackupCommand.line(jangada, commands))
                 .put("hosts", () -> HostsCommand.line(jangada, commands))
                 .put("etcd", () -> EtcdCommand.line(jangada, commands))

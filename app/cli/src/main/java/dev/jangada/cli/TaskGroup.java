@@ -8,7 +8,7 @@ enum TaskGroup {
     START("setup", "demo"),
     BACK_UP("backup", "schedule", "volumes", "dump"),
     INSPECT("status", "serve", "get", "diff", "history", "etcd"),
-    RESTORE("restore", "move", "recover", "hosts", "certificates"),
+    RESTORE("restore", "move", "images", "recover", "hosts", "certificates"),
     MANAGE("cluster", "repository", "config", "notify", "options", "completion");
 
     private final String commands;

@@ -20,7 +20,10 @@ final class CommandPages {
     private record Part(String english, String portuguese, List<String> commands) {}
 
     private static final List<Part> PARTS = List.of(
-            new Part("Objects", "Objetos", List.of("get", "diff", "history", "dump", "restore", "move", "volumes")),
+            new Part(
+                    "Objects",
+                    "Objetos",
+                    List.of("get", "diff", "history", "dump", "restore", "move", "volumes", "images")),
             new Part("Backups", "Backups", List.of("setup", "backup", "schedule", "notify", "repository")),
             new Part("etcd and hosts", "etcd e hosts", List.of("etcd", "recover", "certificates", "hosts")),
             new Part("Clusters", "Clusters", List.of("status", "serve", "cluster")),

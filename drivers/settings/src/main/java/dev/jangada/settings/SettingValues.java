@@ -5,6 +5,9 @@ import static dev.jangada.settings.table.Setting.SERVE_GROUPS_HEADER;
 import static dev.jangada.settings.table.Setting.SERVE_PUBLIC_URL;
 import static dev.jangada.settings.table.Setting.SERVE_TRUSTED_PROXIES;
 import static dev.jangada.settings.table.Setting.SERVE_USER_HEADER;
+import static dev.jangada.settings.table.Setting.VOLUMES_EXCLUDE_IMAGES;
+import static dev.jangada.settings.table.Setting.VOLUMES_IMAGES;
+import static dev.jangada.settings.table.Setting.VOLUMES_INCLUDE_IMAGES;
 import static dev.jangada.settings.table.Setting.VOLUMES_TRANSPORT;
 import static dev.jangada.settings.table.Setting.VOLUME_JOBS_CREDENTIALS_FILE;
 import static dev.jangada.settings.table.Setting.VOLUME_JOBS_IMAGE;
@@ -204,7 +207,9 @@ final class SettingValues {
                 list(VOLUMES_ALLOW_HOST_PATHS),
                 cadence(VOLUMES_EVERY),
                 span(VOLUMES_TIMEOUT),
-                "jobs".equals(value(VOLUMES_TRANSPORT)) ? Optional.of(volumeJobs()) : Optional.empty());
+                "jobs".equals(value(VOLUMES_TRANSPORT)) ? Optional.of(volumeJobs()) : Optional.empty(),
+                Optional.of(new VolumeSettings.Images(list(VOLUMES_INCLUDE_IMAGES), list(VOLUMES_EXCLUDE_IMAGES)))
+                        .filter(_ -> Boolean.TRUE.equals(value(VOLUMES_IMAGES))));
     }
 
     private VolumeJobSettings volumeJobs() {

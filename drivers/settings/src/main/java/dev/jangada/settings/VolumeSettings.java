@@ -25,6 +25,7 @@ import java.util.OptionalLong;
  * @param every how often scheduled runs include volumes
  * @param timeout the limit for backing up all volumes
  * @param jobs present if Jobs move the data instead of SSH
+ * @param images present if container images are stored
  */
 public record VolumeSettings(
         boolean enabled,
@@ -44,7 +45,11 @@ public record VolumeSettings(
         List<String> allowHostPaths,
         Cadence every,
         Duration timeout,
-        Optional<VolumeJobSettings> jobs) {
+        Optional<VolumeJobSettings> jobs,
+        Optional<Images> images) {
+
+    /** Which container images are stored. */
+    public record Images(List<String> included, List<String> excluded) {}
 
     public VolumeSettings {
         includeNamespaces = List.copyOf(includeNamespaces);

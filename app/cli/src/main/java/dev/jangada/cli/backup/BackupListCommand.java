@@ -230,8 +230,8 @@ final class BackupListCommand implements Callable<Integer> {
         if (listing.hasVolumeRuns()) {
             row.add(listing.volumeTotals(backup)
                     .map(run -> run.isComplete()
-                            ? Long.toString(run.volumes())
-                            : terminal.text(VolumeDataMessage.RUN_INCOMPLETE, run.volumes()))
+                            ? Long.toString(run.withoutImages())
+                            : terminal.text(VolumeDataMessage.RUN_INCOMPLETE, run.withoutImages()))
                     .orElse("-"));
         }
         row.add(tags(listing, backup, kept));

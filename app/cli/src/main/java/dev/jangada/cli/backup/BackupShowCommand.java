@@ -150,7 +150,7 @@ final class BackupShowCommand implements Callable<Integer> {
         String notCovered = notCovered(
                 terminal,
                 manifest,
-                volumes.filter(run -> !run.stored().isEmpty()).isPresent());
+                volumes.filter(run -> !run.volumes().isEmpty()).isPresent());
         if (!notCovered.isEmpty()) {
             facts.add(BackupCommandMessage.FACT_NOT_COVERED, notCovered);
         }

@@ -71,6 +71,7 @@ final class MoveView implements MoveListener {
         json.addReadiness(readiness);
         if (!options.isJson()) {
             ConsequenceText.lines(terminal, readiness, options.showsAll()).forEach(terminal::paragraph);
+            readiness.unpulled(move.importCommand()).map(terminal::text).ifPresent(terminal::paragraph);
         }
         state();
         return readiness.isReady();

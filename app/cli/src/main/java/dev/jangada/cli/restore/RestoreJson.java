@@ -212,6 +212,11 @@ final class RestoreJson implements RestoreOutput {
                     object(item, each.object());
                     each.reason().ifPresent(why -> item.put("reason", why.code()));
                 });
+                readiness
+                        .unpulled()
+                        .forEach(image -> report.withObjectProperty("readiness")
+                                .withArrayProperty("unpulledImages")
+                                .add(image));
             }
         }
     }

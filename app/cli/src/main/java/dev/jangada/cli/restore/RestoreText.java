@@ -129,6 +129,10 @@ final class RestoreText implements RestoreOutput {
         ConsequenceSummary consequences = ConsequenceSummary.of(report, ConsequenceText.maxObjects(showAll));
         ConsequenceText.print(terminal, consequences.groupsForReport(), false);
         ConsequenceText.lines(terminal, readiness, showAll).forEach(terminal::paragraph);
+        readiness
+                .unpulled("jangada " + followUp.with(ReadinessResult.importArguments(header)))
+                .map(terminal::text)
+                .ifPresent(terminal::paragraph);
         if (Files.exists(report.folder().before()) && (effort.isEmpty() || terminal.isVerbose())) {
             terminal.say(
                     RestoreCommandMessage.RESTORE_OLD_OBJECTS, report.folder().before());

@@ -63,6 +63,7 @@ enum SetupCommandMessage implements Message {
     ASK_IMAGE,
     IMAGE_IS_URL,
     ASK_WORKLOADS,
+    ASK_IMAGES,
     STEP_STATUS,
     RECOVERED_BUT_UNREACHABLE,
     ADDRESS_WITHOUT_RESTORE,

@@ -94,6 +94,13 @@ record SetupQuestions(Terminal terminal, boolean isUnattended, boolean isDryRun)
     }
 
     @Override
+    public Optional<Boolean> storesImages(long bytes) {
+        return canAsk()
+                ? Optional.of(Confirmation.answer(terminal, SetupCommandMessage.ASK_IMAGES, terminal.size(bytes)))
+                : Optional.empty();
+    }
+
+    @Override
     public void onProgress(LocalizedMessage step) {
         terminal.progress(terminal.text(step));
     }

@@ -87,7 +87,7 @@ public record ProtectionTable(LocaleFormat format, Protection protection, Functi
             case VOLUMES -> Optional.of(Section.VOLUMES);
             case CONTINUOUS_BACKUP -> Optional.of(Section.CHANGES);
             case DRILL -> Optional.of(Section.DRILLS);
-            case SCHEDULE, SECOND_COPY, OBJECT_LOCK, NOTIFICATIONS -> Optional.empty();
+            case IMAGES, SCHEDULE, SECOND_COPY, OBJECT_LOCK, NOTIFICATIONS -> Optional.empty();
         };
     }
 

@@ -66,6 +66,25 @@ public final class RemoteScript {
         this.transfer = transfer;
     }
 
+    /** For other scripts, whose streams get the same limits and watchdog. Their messages name the path. */
+    public static RemoteScript of(ConnectedHost host, String path, Transfer transfer) {
+        return new RemoteScript(host, path, "", transfer);
+    }
+
+    /** Starts another script that prints a long stream. */
+    public RemoteCommand read(Command command) {
+        return new RemoteCommand(this, command.words(), Optional.of(command.input()), transfer.stallTimeout());
+    }
+
+    /**
+     * Runs another script that takes a long stream, and may work on it for long afterwards.
+     *
+     * @throws Problem unless it has taken all of it and succeeded
+     */
+    public void write(Command command, Producer producer) {
+        var _ = write(startWriting(command.words(), true), producer);
+    }
+
     /** Returns the script for another user; its bytes count for this one too. */
     RemoteScript as(User other) {
         return new RemoteScript(host, path, identity, other, transfer, transferredBytes);
@@ -94,9 +113,9 @@ public final class RemoteScript {
     }
 
     /** Starts an action whose input the caller writes. */
-    private RemoteCommand startWriting(String action, boolean flushes) {
+    private RemoteCommand startWriting(List<String> words, boolean flushes) {
         Duration timeout = transfer.stallTimeout().multipliedBy(flushes ? FLUSH_TIMEOUT_FACTOR : 1);
-        return new RemoteCommand(this, words(action), Optional.empty(), timeout);
+        return new RemoteCommand(this, words, Optional.empty(), timeout);
     }
 
     CommandResult run(Command.Input input, String action, String... arguments) {
@@ -189,7 +208,11 @@ public final class RemoteScript {
      * @throws Problem unless it has taken all of it and succeeded
      */
     CommandResult write(String action, boolean flushes, Producer producer) {
-        try (RemoteCommand command = startWriting(action, flushes)) {
+        return write(startWriting(words(action), flushes), producer);
+    }
+
+    private CommandResult write(RemoteCommand command, Producer producer) {
+        try (command) {
             try {
                 var out = new BufferedOutputStream(command.input(), 128 << 10);
                 producer.writeTo(out);

@@ -23,7 +23,7 @@ public final class NewFile {
 
     /** The content of a new file. */
     @FunctionalInterface
-    interface Content {
+    public interface Content {
         /** Writes it; the stream stays open. */
         void writeTo(OutputStream out) throws IOException;
     }
@@ -47,7 +47,7 @@ public final class NewFile {
     }
 
     /** Creates a file; an existing one is never replaced. */
-    static void write(Path file, Content content) {
+    public static void write(Path file, Content content) {
         require(file);
         try (AtomicFile made = AtomicFile.of(file)) {
             OutputStream out = new BufferedOutputStream(made.output(), BUFFER);

@@ -8,6 +8,7 @@ public enum Layer {
     ETCD("etcd", ProtectionMessage.ETCD),
     HOST_FILES("host-files", ProtectionMessage.HOST_FILES),
     VOLUMES("volumes", ProtectionMessage.VOLUMES),
+    IMAGES("images", ProtectionMessage.IMAGES),
     CONTINUOUS_BACKUP("continuous-backup", ProtectionMessage.CONTINUOUS_BACKUP),
     SCHEDULE("schedule", ProtectionMessage.SCHEDULE),
     VERIFICATION("verification", ProtectionMessage.VERIFICATION),
@@ -29,9 +30,9 @@ public enum Layer {
         return code;
     }
 
-    /** Whether a table lacks its row where it cannot be set up: only buckets have object lock. */
+    /** Whether a table lacks its row unless it is used: only buckets have object lock, and most clusters can rely on their registries. */
     public boolean isOptional() {
-        return this == OBJECT_LOCK;
+        return this == OBJECT_LOCK || this == IMAGES;
     }
 
     /** The name of the time of its row in JSON. */

@@ -170,9 +170,12 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
         /** What is covered, such as "2 of 3 PVCs"; empty if there is nothing to count or omit. */
         public Optional<LocalizedMessage> detail() {
             return count.map(known -> LocalizedMessage.of(
-                            layer == Layer.OBJECT_LOCK
-                                    ? ProtectionMessage.BACKUPS
-                                    : layer == Layer.VOLUMES ? ProtectionMessage.PVCS : ProtectionMessage.HOSTS,
+                            switch (layer) {
+                                case OBJECT_LOCK -> ProtectionMessage.BACKUPS;
+                                case VOLUMES -> ProtectionMessage.PVCS;
+                                case IMAGES -> ProtectionMessage.IMAGES_STORED;
+                                default -> ProtectionMessage.HOSTS;
+                            },
                             known.covered(),
                             known.total()))
                     .or(() -> omitted.map(selection -> LocalizedMessage.of(
@@ -186,7 +189,7 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 return LocalizedMessage.of(state == State.UNKNOWN ? ProtectionMessage.UNKNOWN : lossWithoutData());
             }
             ProtectionMessage message = switch (layer) {
-                case OBJECTS, ETCD, HOST_FILES, VOLUMES, CONTINUOUS_BACKUP -> ProtectionMessage.CHANGES_OF;
+                case OBJECTS, ETCD, HOST_FILES, VOLUMES, IMAGES, CONTINUOUS_BACKUP -> ProtectionMessage.CHANGES_OF;
                 case SCHEDULE -> ProtectionMessage.LAST_RUN;
                 case VERIFICATION -> ProtectionMessage.LAST_VERIFIED;
                 case DRILL -> ProtectionMessage.LAST_DRILL;
@@ -201,7 +204,11 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
             LocalizedMessage loss = LocalizedMessage.of(message, age(Duration.between(last.get(), now)));
             return count.filter(known -> !known.isAll())
                     .map(known -> LocalizedMessage.of(
-                            layer == Layer.VOLUMES ? ProtectionMessage.AND_PVCS : ProtectionMessage.AND_HOSTS,
+                            switch (layer) {
+                                case VOLUMES -> ProtectionMessage.AND_PVCS;
+                                case IMAGES -> ProtectionMessage.AND_IMAGES;
+                                default -> ProtectionMessage.AND_HOSTS;
+                            },
                             loss,
                             known.total() - known.covered()))
                     .orElse(loss);
@@ -213,6 +220,7 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 case ETCD -> ProtectionMessage.ALL_ETCD;
                 case HOST_FILES -> ProtectionMessage.ALL_HOST_FILES;
                 case VOLUMES -> hasNothingToProtect() ? ProtectionMessage.NOTHING : ProtectionMessage.ALL_VOLUMES;
+                case IMAGES -> ProtectionMessage.UNKNOWN;
                 case CONTINUOUS_BACKUP -> ProtectionMessage.BETWEEN_BACKUPS;
                 case SCHEDULE -> ProtectionMessage.NO_RUNS;
                 case VERIFICATION -> ProtectionMessage.NOT_VERIFIED;
@@ -282,6 +290,7 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 case ETCD, HOST_FILES -> setup.apply("hosts");
                 case NOTIFICATIONS -> setup.apply("notify");
                 case VOLUMES -> LocalizedMessage.of(ProtectionMessage.SET_VOLUMES_OR_RUN, run.apply("setup"));
+                case IMAGES -> LocalizedMessage.of(ProtectionMessage.SET, "volumes.images");
                 case CONTINUOUS_BACKUP -> run.apply("schedule install --continuous");
                 case SCHEDULE -> run.apply("schedule install");
                 case VERIFICATION -> LocalizedMessage.of(ProtectionMessage.SET, "schedule.verify");
@@ -296,6 +305,7 @@ public record Protection(List<Row> rows, List<CopyRow> copies) {
                 case OBJECTS, ETCD -> "backup create";
                 case HOST_FILES -> "hosts list";
                 case VOLUMES -> "volumes list";
+                case IMAGES -> "images list";
                 case CONTINUOUS_BACKUP, SCHEDULE -> "schedule status";
                 case VERIFICATION -> last.isEmpty() ? "backup verify latest" : "repository check --read-data";
                 case DRILL -> "backup evidence --drill latest";

@@ -71,6 +71,14 @@ record CheckedTypes(StatusRequest order, ClusterStatus status) {
         if (type == FindingType.LAST_MADE_MISSING) {
             return !status.has(FindingType.RUNS_UNKNOWN);
         }
+        if (type == FindingType.IMAGE_GAPS) {
+            return !status.has(FindingType.VOLUMES_FAILED)
+                    && (!status.has(FindingType.VOLUME_GAPS)
+                            || status.backups()
+                                    .flatMap(BackupStatus::volumes)
+                                    .flatMap(VolumeStatus::images)
+                                    .isPresent());
+        }
         if (type == FindingType.VOLUME_GAPS
                 || type == FindingType.DATABASES_NOT_PAUSED
                 || type == FindingType.DATABASES_UNPROTECTED

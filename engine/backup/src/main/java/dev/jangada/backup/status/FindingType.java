@@ -181,6 +181,7 @@ public enum FindingType {
     DATABASES_NOT_PAUSED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     DATABASES_UNPROTECTED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
+    IMAGE_GAPS(degraded(BACKUPS).notifies(Topic.VOLUMES, "images").of(Layer.IMAGES)),
     NO_VOLUME_BACKUP(note(BACKUPS)),
     VOLUMES_STREAMED(note(BACKUPS)),
     VOLUMES_APART(note(BACKUPS)),

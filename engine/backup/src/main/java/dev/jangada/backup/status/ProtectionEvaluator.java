@@ -43,6 +43,13 @@ record ProtectionEvaluator(
     }
 
     private boolean applies(Layer layer) {
+        if (layer == Layer.IMAGES) {
+            return status.backups()
+                    .flatMap(BackupStatus::volumes)
+                    .filter(VolumeStatus::isActive)
+                    .flatMap(VolumeStatus::images)
+                    .isPresent();
+        }
         return !layer.isOptional()
                 || status.backups().flatMap(BackupStatus::locks).isPresent()
                 || order.backups()
@@ -73,7 +80,7 @@ record ProtectionEvaluator(
                         : other.filter(found -> !found.mayOfferEtcd()
                                 || (status.etcd().isEmpty() && row.needs().isEmpty()));
             case HOST_FILES -> other;
-            case OBJECTS, VOLUMES, SCHEDULE, VERIFICATION, DRILL, SECOND_COPY, OBJECT_LOCK, NOTIFICATIONS ->
+            case OBJECTS, VOLUMES, IMAGES, SCHEDULE, VERIFICATION, DRILL, SECOND_COPY, OBJECT_LOCK, NOTIFICATIONS ->
                 Optional.empty();
         };
         return limit.map(row::limitedBy).orElse(row);
@@ -145,6 +152,7 @@ record ProtectionEvaluator(
                         stored.withEtcd().map(Backup::time));
             case HOST_FILES -> hostFiles(stored);
             case VOLUMES -> volumes(backups.volumes(), backups.holds());
+            case IMAGES -> images(backups.volumes().orElseThrow());
             case CONTINUOUS_BACKUP -> recorder(backups);
             case SCHEDULE -> schedule(stored);
             case VERIFICATION ->
@@ -269,6 +277,20 @@ record ProtectionEvaluator(
                 volumes.flatMap(VolumeStatus::maxAge).isPresent(),
                 newest.map(VolumeStatus.Run::started));
         return count.map(row::with).orElse(row);
+    }
+
+    /** The images are stored with the volumes, and damage to them is reported as that of volume data. */
+    private Row images(VolumeStatus volumes) {
+        VolumeStatus.Images images = volumes.images().orElseThrow();
+        Row row = row(Layer.IMAGES, volumes.maxAge().isPresent(), Optional.of(images.time()))
+                .with(new Count(images.stored(), images.wanted()));
+        if (row.state() == State.OFF) {
+            return row.needing(Layer.VOLUMES);
+        }
+        return Stream.of(FindingType.VOLUMES_DAMAGED, FindingType.VOLUMES_FAILED, FindingType.VOLUMES_TOO_OLD)
+                        .anyMatch(status::has)
+                ? row.with(State.UNKNOWN)
+                : row;
     }
 
     private Row recorder(BackupStatus backups) {

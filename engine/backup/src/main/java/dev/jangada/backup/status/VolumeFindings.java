@@ -43,6 +43,11 @@ final class VolumeFindings {
                     StatusEvaluator.some(
                             volumes.apart().keySet().stream().skip(1).toList())));
         }
+        volumes.images()
+                .flatMap(VolumeStatus.Images::gaps)
+                .ifPresent(why -> findings.add(
+                        StatusFinding.of(FindingType.IMAGE_GAPS, why, next.line("jangada", "images", "list"))
+                                .noteIf(volumes.use() == VolumeStatus.Use.MANUAL)));
         volumes.fallback().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_STREAMED, why)));
         if (volumes.hasManualFailures()) {
             findings.add(StatusFinding.of(

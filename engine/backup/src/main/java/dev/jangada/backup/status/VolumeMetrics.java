@@ -47,6 +47,12 @@ public final class VolumeMetrics {
             out.gauge("jangada_volumes_not_covered", "How many PVCs that run skipped.")
                     .sample(run.notCovered());
         });
+        volumes.images().ifPresent(images -> {
+            out.gauge("jangada_images", "How many container images that run stored.")
+                    .sample(images.stored());
+            out.gauge("jangada_images_missing", "How many container images it could not store.")
+                    .sample(images.wanted() - images.stored());
+        });
         out.gauge("jangada_volumes_run_failed", "Whether the last run stopped before it had tried all volumes.")
                 .sample(volumes.failure().isPresent() ? 1 : 0);
         out.gauge("jangada_volumes_damaged", "Whether the last check found damaged volume data.")

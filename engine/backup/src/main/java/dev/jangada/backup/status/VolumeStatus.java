@@ -27,6 +27,7 @@ import java.util.SortedMap;
  * @param verification the newest check of the volume data, good or bad
  * @param stored the PVCs that {@code newest} or a later run has backed up, and that are protected and have not failed since
  * @param use why there are volume backups
+ * @param images empty unless the newest run of all volumes has stored container images
  */
 public record VolumeStatus(
         Optional<Duration> maxAge,
@@ -39,7 +40,8 @@ public record VolumeStatus(
         Optional<Instant> attempted,
         Optional<EvidenceEntry> verification,
         Set<String> stored,
-        Use use) {
+        Use use,
+        Optional<Images> images) {
 
     /** The subject for {@code backup create --accept} that ends the failures of manual volume backups. */
     public static final String FAILURES = "volumes";
@@ -64,6 +66,13 @@ public record VolumeStatus(
      * @param notCovered how many PVCs it has skipped
      */
     public record Run(Instant started, long volumes, long dumps, long bytes, long notCovered) {}
+
+    /**
+     * The newest backup of the container images.
+     *
+     * @param gaps names those that it lacks
+     */
+    public record Images(Instant time, long stored, long wanted, Optional<LocalizedMessage> gaps) {}
 
     /** Reads the state of a cluster's volume backups, whose format this module does not know. */
     @FunctionalInterface

@@ -1,5 +1,6 @@
 package dev.jangada.operations.backup;
 
+import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
@@ -22,6 +23,8 @@ import dev.jangada.repository.Repository;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.backup.VolumeListener;
+import dev.jangada.volumes.images.ImageCapture;
+import dev.jangada.volumes.images.ImageFilter;
 import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.SystemDirectories;
@@ -152,7 +155,13 @@ public final class BackupVolumes {
                     backup.cluster(),
                     () -> connected(ssh, Optional.of(repository), (api, nodes) -> {
                         var request = new VolumeBackupRun.Request(
-                                origin, isLimited, options(api), transfer(), cluster.stateFolder(), settings.timeout());
+                                origin,
+                                isLimited,
+                                options(api),
+                                transfer(),
+                                cluster.stateFolder(),
+                                settings.timeout(),
+                                images(repository, backup));
                         return VolumeBackupRun.run(api, nodes, store, request, listener);
                     }));
         } catch (Problem problem) {
@@ -187,6 +196,18 @@ public final class BackupVolumes {
                     run.notCovered(),
                     run.failure().or(() -> Optional.of(Remark.of(problem))));
         }
+    }
+
+    /** A backup of some namespaces has the images of the one before it. */
+    private Optional<ImageCapture.Request> images(Repository repository, Backup backup) {
+        return settings.images()
+                .filter(_ -> backup.holds() != Backup.Holds.PART)
+                .map(images -> new ImageCapture.Request(
+                        () -> new Backups(repository).open(backup),
+                        settings.jobs().stream()
+                                .map(_ -> JobNodes.image(cluster))
+                                .toList(),
+                        ImageFilter.of(images.included(), images.excluded())));
     }
 
     private <T> T connected(

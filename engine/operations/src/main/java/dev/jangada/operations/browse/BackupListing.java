@@ -129,7 +129,7 @@ public final class BackupListing {
     /** Whether volumes were backed up with a backup or before it. */
     public boolean hasVolumeData(Backup backup) {
         return runs.stream()
-                .anyMatch(run -> run.volumes() > 0
+                .anyMatch(run -> run.withoutImages() > 0
                         && (run.origin().belongsTo(backup) || run.time().isBefore(backup.time())));
     }
 

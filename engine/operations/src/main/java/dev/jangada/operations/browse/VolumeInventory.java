@@ -162,6 +162,7 @@ public record VolumeInventory(
         var names = new TreeSet<>(copies.keySet());
         claims.ifPresent(names::addAll);
         runs.forEach(run -> run.names().forEach(names::add));
+        names.remove(VolumeName.IMAGES);
 
         Map<VolumeName, Attempt> attempts = attempts(runs);
         List<Hold> holds = listing.holds(cluster);

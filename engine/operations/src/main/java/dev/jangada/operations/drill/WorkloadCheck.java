@@ -141,7 +141,10 @@ final class WorkloadCheck {
                     objects,
                     hasAllObjects,
                     cluster.stateFolder(),
-                    listener::onCheckOutput));
+                    listener::onCheckOutput,
+                    image -> volumes.images(cluster.notices()::warn)
+                            .filter(images -> images.has(image))
+                            .isPresent()));
             List<String> left = drill.awaitEarlierVolumes();
             if (!left.isEmpty()) {
                 throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));

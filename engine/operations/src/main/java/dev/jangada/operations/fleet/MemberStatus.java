@@ -94,7 +94,9 @@ public record MemberStatus(
         }
         if (has(FleetMessage.SILENT)) {
             // Volumes have their own age limit, which only a status judges.
-            table = table.with(Layer.VOLUMES, row -> row.state() == State.ON ? row.with(State.UNKNOWN) : row);
+            for (Layer layer : List.of(Layer.VOLUMES, Layer.IMAGES)) {
+                table = table.with(layer, row -> row.state() == State.ON ? row.with(State.UNKNOWN) : row);
+            }
         }
         if (has(FleetMessage.GOOD_BACKUP_TOO_OLD)) {
             for (Layer layer : List.of(Layer.OBJECTS, Layer.ETCD, Layer.HOST_FILES)) {

@@ -1,6 +1,7 @@
 package dev.jangada.operations.installation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.Directories;
 import dev.jangada.files.PrivateFiles;
@@ -20,11 +21,13 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.installation.SavedControlPlane;
+import dev.jangada.volumes.images.StoredImages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,7 +114,8 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
                 AtomicFile.create(
                         draft.resolve(SCRIPT),
                         script(cluster, saved, hosts, configuration, request).getBytes(StandardCharsets.UTF_8));
-                written = writeHosts(draft.resolve("hosts"), saved, hosts, configuration, directory.resolve(SCRIPT));
+                written = writeHosts(draft.resolve("hosts"), saved, hosts, configuration, directory.resolve(SCRIPT))
+                        .with(writeRuntime(draft, saved, hosts, directory));
             }
             if (Files.exists(directory)) {
                 Directories.delete(directory);
@@ -176,6 +180,47 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
                         CommandLine.of(List.of("sh", script.toString()))),
                 notes,
                 configuration.endpoint().filter(address -> !hosts.isOfHost(address)));
+    }
+
+    /** Returns the notes about these files. The installation may not need the images, so it is written without them if they are damaged. */
+    private static List<LocalizedMessage> writeRuntime(
+            Path draft, SavedInstallation saved, NewHosts hosts, Path directory) throws IOException {
+        var notes = new LinkedHashSet<LocalizedMessage>();
+        Path example = Path.of("containerd-config.toml");
+        for (Host host : hosts.hosts()) {
+            SavedFiles files = saved.files(host.name());
+            for (HostFile file : RuntimeFiles.registries(files)) {
+                create(
+                        draft.resolve("hosts").resolve(host.name()),
+                        file.path(),
+                        files.read(file.path()).orElseThrow(),
+                        file.mode());
+                if (notes.add(LocalizedMessage.of(
+                        InstallerMessage.REGISTRY_FILES, RuntimeFiles.REGISTRIES, directory.resolve(example)))) {
+                    AtomicFile.create(
+                            draft.resolve(example),
+                            files.read(RuntimeFiles.CONFIGURATION).orElse(new byte[0]));
+                }
+            }
+        }
+        try {
+            Optional<StoredImages> images = saved.images();
+            if (images.isPresent()) {
+                RuntimeFiles.writeImages(draft.resolve(RuntimeFiles.IMAGES), images.get(), hosts);
+            }
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+            Directories.delete(draft.resolve(RuntimeFiles.IMAGES));
+            notes.add(LocalizedMessage.of(InstallerMessage.WITHOUT_IMAGES, problem));
+        }
+        return List.copyOf(notes);
+    }
+
+    private Installation with(List<LocalizedMessage> more) {
+        return new Installation(
+                instruction, Stream.concat(notes.stream(), more.stream()).toList(), endpoint);
     }
 
     /** The directories are private, so a file can keep the mode that its Pod needs. */

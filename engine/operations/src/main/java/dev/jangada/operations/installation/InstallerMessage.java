@@ -14,6 +14,8 @@ enum InstallerMessage implements Message {
     ENDPOINT_IN_FILES,
     EXTERNAL_ETCD,
     FILES_MISSING,
+    REGISTRY_FILES,
+    WITHOUT_IMAGES,
     SCRIPT_HEADER,
     SCRIPT_SKIPPED,
     SCRIPT_UNREACHABLE,

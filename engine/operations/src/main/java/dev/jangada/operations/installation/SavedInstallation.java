@@ -17,6 +17,10 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.installation.SavedControlPlane;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.images.StoredImages;
+import dev.jangada.volumes.store.AsOf;
+import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +80,17 @@ public final class SavedInstallation {
     /** The files of a control plane node, or else those of another one. */
     SavedFiles files(String host) {
         return files.getOrDefault(host, files.values().iterator().next());
+    }
+
+    /** @throws Problem if they cannot be read */
+    Optional<StoredImages> images() {
+        var store = new VolumeStore(backups.repository());
+        return StoredImages.newest(
+                store,
+                store.catalog(Optional.of(backup.cluster())).history(VolumeName.IMAGES).stream()
+                        .filter(new AsOf.OfBackup(backup)::admits)
+                        .toList(),
+                cluster.notices()::warn);
     }
 
     boolean isOfKubespray() {

@@ -168,6 +168,23 @@ public final class Move implements AutoCloseable {
         return sides.command(more);
     }
 
+    /** The command line that imports the stored images of the source on the side that runs. */
+    public String importCommand() {
+        Stream<String> target =
+                request().target().filter(_ -> mayTargetRun()).stream().flatMap(name -> Stream.of("--to", name));
+        return sides.source()
+                .hints()
+                .command(Stream.concat(
+                                Stream.of(
+                                        "jangada",
+                                        "images",
+                                        "import",
+                                        "-n",
+                                        request().names()),
+                                target)
+                        .toArray(String[]::new));
+    }
+
     /**
      * Says what the move would do, while the source runs. It must precede {@link #prepare} and {@link #switchOver} then.
      *

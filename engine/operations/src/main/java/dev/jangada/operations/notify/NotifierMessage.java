@@ -22,6 +22,7 @@ public enum NotifierMessage implements Message {
     WORKLOADS_OFF,
     RECORDER_OFF,
     OBJECT_LOCK_OFF,
+    IMAGES_OFF,
     COPIES_OFF,
     COPY_REMOVED,
     COPY_RETIRED,

@@ -73,7 +73,11 @@ record Withdrawals(Cluster cluster, ClusterStatus status) {
                 .map(VolumeStatus::use)
                 .orElse(VolumeStatus.Use.OFF);
         return switch (use) {
-            case SCHEDULED -> Optional.empty();
+            case SCHEDULED ->
+                when(
+                        is(subject, FindingType.IMAGE_GAPS)
+                                && cluster.settings().volumes().images().isEmpty(),
+                        NotifierMessage.IMAGES_OFF);
             case MANUAL ->
                 when(
                         subject.equals(StatusChecks.RUN) || is(subject, FindingType.VOLUMES_TOO_OLD),

@@ -8,10 +8,15 @@ import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.source.ChosenSource;
+import dev.jangada.recovery.volumes.ImportedImages;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeData;
+import dev.jangada.volumes.images.ImageImport;
+import dev.jangada.volumes.images.ImageList;
+import dev.jangada.volumes.images.ImageMessage;
+import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
@@ -132,6 +137,27 @@ final class LostVolumes implements VolumeData {
                                 new ByteSize.Argument(total)));
                     }
                 });
+    }
+
+    @Override
+    public ImportedImages importImages(Consumer<LocalizedMessage> progress) {
+        var failures = new ArrayList<Problem>();
+        Optional<StoredImages> stored = pvcs.volumes().images(failures::add);
+        ImageList list = stored.map(StoredImages::list).orElse(ImageList.EMPTY);
+        ImageImport result = stored.map(images -> ImageImport.run(
+                        images,
+                        ImageImport.former(list),
+                        pvcs.hosts(),
+                        storage.transfer(),
+                        (image, node) ->
+                                progress.accept(LocalizedMessage.of(ImageMessage.IMPORTING, image.name(), node))))
+                .orElse(new ImageImport(0, List.of()));
+        failures.addAll(result.failures());
+        return new ImportedImages(
+                result.imported(),
+                failures,
+                list.alwaysPulling(),
+                cluster.hints().command("jangada", "images", "import", "--from", sourceName));
     }
 
     @Override

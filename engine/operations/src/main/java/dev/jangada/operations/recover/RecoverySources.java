@@ -15,6 +15,7 @@ import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.recovery.volumes.VolumeFindings;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeName;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +103,19 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
                 .map(PlannedVolume::host)
                 .distinct()
                 .toList();
-        return plan.withVolumes(findings, StepType.withVolumes(plan.steps(), written));
+        RecoveryPlan extended = plan.withVolumes(findings, StepType.withVolumes(plan.steps(), written));
+        // Hosts that were not reinstalled lack only the images that their kubelets have deleted.
+        return restores
+                        && StepType.concernsVolumes(extended)
+                        && hasImages(plan.source().get())
+                ? extended.with(StepType.withImages(extended.steps()), List.of(), List.of())
+                : extended;
+    }
+
+    private synchronized boolean hasImages(String source) {
+        return Optional.ofNullable(opened.get(source))
+                .flatMap(lost -> lost.pvcs().volumes().find(VolumeName.IMAGES))
+                .isPresent();
     }
 
     private boolean hasVolumeBackups() {

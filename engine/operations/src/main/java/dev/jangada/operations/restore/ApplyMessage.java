@@ -27,6 +27,7 @@ public enum ApplyMessage implements Message {
     CONSEQUENCES_IRREVERSIBLE,
     INDIRECT_DELETIONS,
     READY_PODS,
+    IMAGES_NOT_PULLED,
     BOUND_PVCS,
     WAVE_DEFINITIONS,
     WAVE_NAMESPACES,

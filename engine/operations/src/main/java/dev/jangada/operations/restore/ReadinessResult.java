@@ -2,19 +2,24 @@ package dev.jangada.operations.restore;
 
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.readiness.Readiness;
 import dev.jangada.kube.cluster.restore.readiness.ReadinessCheck;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The readiness of a restore's workloads and PVCs, or why it is unknown. */
 public sealed interface ReadinessResult {
@@ -90,6 +95,28 @@ public sealed interface ReadinessResult {
         } finally {
             task.cancel(true);
         }
+    }
+
+    /**
+     * Names the images that cannot be pulled, if there are any.
+     *
+     * @param command imports them
+     */
+    default Optional<LocalizedMessage> unpulled(String command) {
+        return this instanceof Checked(Readiness readiness)
+                        && !readiness.unpulled().isEmpty()
+                ? Optional.of(LocalizedMessage.of(
+                        ApplyMessage.IMAGES_NOT_PULLED,
+                        readiness.unpulled().stream().limit(5).collect(Collectors.joining(", ")),
+                        command))
+                : Optional.empty();
+    }
+
+    /** The arguments of {@code jangada} that import the images of a restore's source, or else the newest. */
+    static String[] importArguments(PlanHeader plan) {
+        return SourceName.StoredBackup.from(plan.source()).isPresent()
+                ? new String[] {"images", "import", "--from", plan.source()}
+                : new String[] {"images", "import"};
     }
 
     /** Whether the check has found nothing that is not ready. An unknown state is not ready. */

@@ -135,7 +135,7 @@ final class VolumeSteps implements PartSteps {
         return new Done(
                 Map.of(
                         "volumes",
-                        (long) run.stored().size(),
+                        (long) run.volumes().size(),
                         "bytes",
                         run.bytes(),
                         "storedBytes",

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
@@ -26,8 +27,14 @@ import java.util.stream.Stream;
  * @param externalEtcd the addresses of etcd members that are not on a node
  * @param installer kubeadm or Kubespray, if one of them is recognized
  * @param images the container images that any node reports
+ * @param imageBytes their size, each counted once; empty if no node has a runtime whose images can be stored
  */
-record ClusterNodes(List<Node> nodes, List<String> externalEtcd, Optional<String> installer, Set<String> images) {
+record ClusterNodes(
+        List<Node> nodes,
+        List<String> externalEtcd,
+        Optional<String> installer,
+        Set<String> images,
+        OptionalLong imageBytes) {
 
     /**
      * A Kubernetes node.
@@ -80,7 +87,21 @@ record ClusterNodes(List<Node> nodes, List<String> externalEtcd, Optional<String
                 .flatMap(image -> image.path("names").valueStream())
                 .map(JsonNode::asText)
                 .collect(Collectors.toSet());
-        return new ClusterNodes(nodes, externalEtcd, installer, images);
+        return new ClusterNodes(nodes, externalEtcd, installer, images, imageBytes(objects));
+    }
+
+    private static OptionalLong imageBytes(Collection<JsonNode> objects) {
+        return objects.stream()
+                .filter(node -> dev.jangada.volumes.mount.Node.of(node).hasStorableImages())
+                .flatMap(node -> node.at("/status/images").valueStream())
+                .collect(Collectors.toMap(
+                        image -> image.at("/names/0").asText(),
+                        image -> image.path("sizeBytes").asLong(),
+                        Math::max))
+                .values()
+                .stream()
+                .mapToLong(Long::longValue)
+                .reduce(Long::sum);
     }
 
     private static Node node(JsonNode node, Set<String> withApiServer) {

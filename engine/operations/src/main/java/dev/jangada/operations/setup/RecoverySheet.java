@@ -16,6 +16,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.lock.ProcessIdentity;
 import dev.jangada.settings.RepositorySettings;
 import dev.jangada.settings.Settings;
+import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -138,7 +139,8 @@ record RecoverySheet(
         if (settings.volumes().jobs().isPresent()) {
             prose(page, "- ", SetupMessage.SHEET_KEEP_IMAGE, JobNodes.image(cluster));
         }
-        if (!registries.isEmpty()) {
+        if (!registries.isEmpty()
+                && !settings.volumes().images().equals(Optional.of(new VolumeSettings.Images(List.of(), List.of())))) {
             prose(page, "- ", SetupMessage.SHEET_KEEP_REGISTRY, String.join(", ", registries));
         }
         for (Place place : places) {

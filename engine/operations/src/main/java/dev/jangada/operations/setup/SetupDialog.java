@@ -48,4 +48,7 @@ public interface SetupDialog {
 
     /** Whether drills may start workloads in the cluster; empty if nobody has answered. */
     Optional<Boolean> startsWorkloads();
+
+    /** Whether backups store container images of about this size; empty if nobody has answered. */
+    Optional<Boolean> storesImages(long bytes);
 }

@@ -17,6 +17,7 @@ import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.browse.DrillSetup;
 import dev.jangada.operations.fleet.UserFleet;
 import dev.jangada.operations.notify.targets.Targets;
+import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -68,6 +69,7 @@ public final class SetupPlanner {
     private final ObjectNode sections = JsonNodeFactory.instance.objectNode();
     private final List<LocalizedMessage> notes = new ArrayList<>();
     private Optional<Boolean> startsWorkloads = Optional.empty();
+    private Optional<Boolean> storesImages = Optional.empty();
 
     private SetupPlanner(Cluster shell, SetupRequest request, SetupDialog dialog, Locale locale) {
         this.shell = shell;
@@ -161,6 +163,7 @@ public final class SetupPlanner {
             SetupHosts hosts = planHosts(api, nodes, platform);
             SetupVolumes volumes = planVolumes(nodes, hosts);
             planWorkloadDrills(volumes);
+            planImages(volumes, nodes);
             var findings = new SetupFindings(
                     live.provenance(),
                     nodes,
@@ -418,14 +421,30 @@ public final class SetupPlanner {
                         .isEmpty()) {
             return;
         }
-        ObjectNode question = sections.objectNode();
-        question.putObject(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), true);
-        if (SettingsAdditions.to(target.file(), question, locale).added().contains(Setting.DRILL_WORKLOADS.key())) {
+        if (isOpen(Setting.DRILL_WORKLOADS)) {
             startsWorkloads = dialog.startsWorkloads();
             if (startsWorkloads.equals(Optional.of(false))) {
                 notes.add(LocalizedMessage.of(SetupMessage.NO_WORKLOAD_DRILLS));
             }
         }
+    }
+
+    /** Images can need more space than all other data, so only an answer switches them on. */
+    private void planImages(SetupVolumes volumes, ClusterNodes nodes) {
+        if (volumes.survey().isPresent() && nodes.imageBytes().isPresent() && isOpen(Setting.VOLUMES_IMAGES)) {
+            long bytes = nodes.imageBytes().getAsLong();
+            storesImages = dialog.storesImages(bytes);
+            notes.add(LocalizedMessage.of(
+                    storesImages.orElse(false) ? SetupMessage.IMAGES : SetupMessage.COULD_STORE_IMAGES,
+                    new ByteSize.Argument(bytes)));
+        }
+    }
+
+    /** Whether the settings file has no value for a switch, and can get one. */
+    private boolean isOpen(Setting setting) {
+        ObjectNode question = sections.objectNode();
+        question.putObject(setting.section()).put(setting.word(), true);
+        return SettingsAdditions.to(target.file(), question, locale).added().contains(setting.key());
     }
 
     /** Returns the URL if it has no file yet. */
@@ -463,6 +482,10 @@ public final class SetupPlanner {
         ObjectNode all = SettingsAdditions.tree(values).setAll(sections);
         startsWorkloads.ifPresent(
                 answer -> all.withObjectProperty(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), answer));
+        storesImages
+                .filter(_ -> all.has(Setting.VOLUMES.key()))
+                .ifPresent(answer ->
+                        all.withObjectProperty(Setting.VOLUMES.key()).put(Setting.VOLUMES_IMAGES.word(), answer));
         ObjectNode ordered = all.objectNode();
         Stream.of(Setting.values()).map(Setting::key).filter(all::has).forEach(key -> ordered.set(key, all.get(key)));
         return SettingsAdditions.to(target.file(), ordered, locale);

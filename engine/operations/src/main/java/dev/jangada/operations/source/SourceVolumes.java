@@ -18,6 +18,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
@@ -431,6 +432,22 @@ public record SourceVolumes(
                 })
                 .findFirst()
                 .map(store.runs()::read);
+    }
+
+    /**
+     * The container images. Loads the index of the volume data if there are any.
+     *
+     * @throws Problem if they cannot be read
+     */
+    public Optional<StoredImages> images(Consumer<Problem> warn) {
+        List<VolumeBackup> history = catalog.history(VolumeName.IMAGES);
+        if (!history.isEmpty() && missing().contains(VolumeName.IMAGES)) {
+            warn.accept(missing(VolumeName.IMAGES));
+        }
+        // Those of the backup before a moment suit it best, even if they were read after it.
+        AsOf wanted = base.<AsOf>map(AsOf.OfBackup::new).orElse(asOf);
+        return StoredImages.newest(
+                store, history.stream().filter(wanted::admits).toList(), warn);
     }
 
     /** The dumps. A built-in one counts only with the files for which it makes up, because later files are newer. */

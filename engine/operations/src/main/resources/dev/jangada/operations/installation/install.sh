@@ -21,6 +21,14 @@ send() {
   (cd "$1" && find . -type f -print0 | tar --null -T - -cf -) | on "$2" tar -C / --no-same-owner -xf -
 }
 
+# Imports the images of the control plane, except those whose names a host has. kubeadm pulls what is still missing.
+import_images() {
+  [ -f "images/$1.txt" ] && present=$(on "$1" ctr --namespace=k8s.io images list --quiet </dev/null) || return 0
+  while read -r archive name; do
+    echo "$present" | grep -qxF -- "$name" || on "$1" ctr --namespace=k8s.io images import - <"images/$archive" >/dev/null || :
+  done <"images/$1.txt"
+}
+
 install_host() {
   host=$1
   shift
@@ -37,6 +45,7 @@ install_host() {
   fi
   echo "== $host"
   send "hosts/$host" "$host"
+  import_images "$host"
   on "$host" systemctl enable kubelet </dev/null
   if [ "$host" = "$first" ]; then
     # The recovery brings back DNS, kube-proxy and the network plugin.
@@ -52,7 +61,11 @@ install_host() {
 # A host may get other static Pods first, such as a load balancer. kubeadm accepts no name beside "all".
 case " $* " in
   *' --ignore-preflight-errors'[=\ ][Aa][Ll][Ll]' '*) ;;
-  *) set -- "$@" --ignore-preflight-errors=DirAvailable--etc-kubernetes-manifests ;;
+  *)
+    set -- "$@" --ignore-preflight-errors=DirAvailable--etc-kubernetes-manifests
+    # kubeadm also pulls images that the old cluster may not have used, such as that of kube-proxy.
+    [ ! -d images ] || set -- "$@" --ignore-preflight-errors=ImagePull
+    ;;
 esac
 
 # shellcheck disable=SC2043 # There may be only one host.

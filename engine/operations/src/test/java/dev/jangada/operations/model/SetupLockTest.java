@@ -11,6 +11,7 @@ import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.setup.SetupDialog;
+import dev.jangada.operations.setup.SetupDialog.UnknownKey;
 import dev.jangada.operations.setup.SetupPlan;
 import dev.jangada.operations.setup.SetupPlanner;
 import dev.jangada.operations.setup.SetupRequest;
@@ -119,6 +120,11 @@ class SetupLockTest {
         public boolean locks(long days, Problem consequence) {
             shown.add(consequence.code());
             return true;
+        }
+
+        @Override
+        public Optional<Boolean> storesImages(long bytes) {
+            return Optional.empty();
         }
 
         @Override

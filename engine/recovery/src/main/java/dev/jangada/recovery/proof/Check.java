@@ -38,6 +38,8 @@ public record Check(Subject subject, Status status, LocalizedMessage text) {
         WORKLOADS("workloads"),
         /** The volumes that were lost with their hosts. */
         VOLUMES("volumes"),
+        /** The container images that were lost with their hosts. */
+        IMAGES("images"),
         /** A kubeconfig on the workstation. */
         KUBECONFIG("kubeconfig");
 

@@ -129,7 +129,7 @@ public record ClusterChecks(
         return Check.unknown(
                 subject,
                 switch (subject) {
-                    case ETCD, LEASES, VOLUMES, ADDRESSES, WORKLOADS ->
+                    case ETCD, LEASES, VOLUMES, IMAGES, ADDRESSES, WORKLOADS ->
                         throw new IllegalArgumentException("not checked here: " + subject);
                     case API_SERVER -> ProofMessage.API_SERVER_UNKNOWN;
                     case ALARMS -> ProofMessage.ALARMS_UNKNOWN;

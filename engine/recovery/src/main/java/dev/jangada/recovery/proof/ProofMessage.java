@@ -110,6 +110,9 @@ public enum ProofMessage implements Message {
     PODS_CANNOT_MOUNT,
     /** A check: number, names, a command for the first Pod, its error. */
     PODS_CANNOT_PULL,
+    IMAGES_IMPORTED,
+    IMAGES_NOT_IMPORTED,
+    IMAGES_UNKNOWN,
     /** A check: names. */
     PODS_NOT_CONFIRMED,
     RESTORED_PODS_UNKNOWN,

@@ -1,6 +1,7 @@
 package dev.jangada.recovery.proof;
 
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.volumes.ImportedImages;
 import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeAction;
 import java.util.ArrayList;
@@ -31,6 +32,29 @@ public final class VolumeChecks {
             checks.add(Check.unknown(
                     Check.Subject.VOLUMES, ProofMessage.VOLUMES_UNCHECKED, unknown.size(), examples(unknown)));
         }
+        return checks;
+    }
+
+    /** Whether a missing image matters is shown by the check of the workloads. */
+    public static List<Check> of(ImportedImages images) {
+        var checks = new ArrayList<Check>();
+        if (images.count() > 0 || images.failures().isEmpty()) {
+            checks.add(Check.ok(
+                    Check.Subject.IMAGES,
+                    ProofMessage.IMAGES_IMPORTED,
+                    images.count(),
+                    images.alwaysPulling().size(),
+                    examples(images.alwaysPulling()),
+                    images.command()));
+        }
+        images.failures().stream()
+                .findFirst()
+                .ifPresent(first -> checks.add(Check.unknown(
+                        Check.Subject.IMAGES,
+                        ProofMessage.IMAGES_NOT_IMPORTED,
+                        images.failures().size(),
+                        first,
+                        images.command())));
         return checks;
     }
 

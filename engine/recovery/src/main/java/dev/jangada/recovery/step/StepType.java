@@ -6,11 +6,13 @@ import static dev.jangada.hosts.procedure.StepKind.Scope.WORKSTATION;
 import static dev.jangada.hosts.procedure.StepKind.Stage.COMMIT;
 import static dev.jangada.hosts.procedure.StepKind.Stage.PREPARE;
 
+import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.hosts.procedure.LockStep;
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.hosts.procedure.ScriptStep;
 import dev.jangada.hosts.procedure.Step;
 import dev.jangada.hosts.procedure.StepKind;
+import dev.jangada.hosts.procedure.StepKind.Stage;
 import dev.jangada.problem.Message;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import java.util.ArrayList;
@@ -64,6 +66,8 @@ public enum StepType implements StepKind {
             RestoreVolumes::new,
             "volumes (begin|end|keep)",
             "volumes finish"),
+    /** Gives the nodes the container images that they had. It follows the volumes, which need the disk space more. */
+    IMPORT_IMAGES("import-images", WORKSTATION, PREPARE, Undo.NO, (context, _) -> new ImportImages(context)),
     /** Renames the old data, and puts the new data in its place. */
     REPLACE_DATA(
             "replace-data",
@@ -153,12 +157,19 @@ public enum StepType implements StepKind {
         return extended;
     }
 
+    /** The steps of {@link #withVolumes}, for a backup with container images. */
+    public static List<PlannedStep> withImages(List<PlannedStep> steps) {
+        return before(REPLACE_DATA, IMPORT_IMAGES, steps);
+    }
+
     /** The steps of {@link #newCluster}, for hosts with other addresses than in the backup. */
     public static List<PlannedStep> withNewAddresses(List<PlannedStep> steps) {
+        return before(CHECK_CLUSTER, UPDATE_ADDRESSES, steps);
+    }
+
+    private static List<PlannedStep> before(StepType next, StepType added, List<PlannedStep> steps) {
         return steps.stream()
-                .flatMap(step -> step.type() == CHECK_CLUSTER
-                        ? Stream.of(UPDATE_ADDRESSES.always(List.of()), step)
-                        : Stream.of(step))
+                .flatMap(step -> step.type() == next ? Stream.of(added.always(List.of()), step) : Stream.of(step))
                 .toList();
     }
 

@@ -21,6 +21,9 @@ public interface VolumeData {
      */
     void write(PlannedVolume volume, Consumer<LocalizedMessage> progress);
 
+    /** Gives each node the container images that it had and lacks. */
+    ImportedImages importImages(Consumer<LocalizedMessage> progress);
+
     /** Describes all data of the backup, with what is done to the volumes that were not found in place. */
     RecoveredData describe(List<PlannedVolume> volumes);
 }

@@ -3,6 +3,7 @@ package dev.jangada.recovery.step;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.volumes.ImportedImages;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeData;
@@ -62,6 +63,11 @@ final class FakeVolumeData implements VolumeData {
         if (fails) {
             throw new Problem(ExitCode.CORRUPT, StepMessage.CANNOT_READ, "a pack", "damaged");
         }
+    }
+
+    @Override
+    public ImportedImages importImages(Consumer<LocalizedMessage> progress) {
+        throw new UnsupportedOperationException("these plans import no images");
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.volumes.database.DatabaseDump;
 import dev.jangada.volumes.exec.BackupHooks;
+import dev.jangada.volumes.images.ImageCapture;
 import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.TemporaryObjects;
@@ -30,6 +31,7 @@ import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeWriter;
 import dev.jangada.volumes.store.VolumeWriters;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +62,7 @@ public final class VolumeBackupRun {
      * @param isLimited whether the backup has a selection of its own
      * @param stateFolder for the journals of temporary objects and post hooks
      * @param timeout after which the remaining volumes become gaps
+     * @param images empty if none are stored
      */
     public record Request(
             Origin origin,
@@ -67,7 +70,8 @@ public final class VolumeBackupRun {
             VolumeOptions options,
             Transfer transfer,
             Path stateFolder,
-            Duration timeout) {}
+            Duration timeout,
+            Optional<ImageCapture.Request> images) {}
 
     private final RunContext run;
 
@@ -75,10 +79,14 @@ public final class VolumeBackupRun {
     private final Map<VolumeName, Missing> gaps = new ConcurrentSkipListMap<>();
 
     private final SeparateCopies separate = new SeparateCopies();
+    private final VolumeStore store;
     private final VolumeRuns earlier;
+    private final Optional<ImageCapture.Request> images;
 
-    private VolumeBackupRun(RunContext run, VolumeRuns earlier) {
-        this.earlier = earlier;
+    private VolumeBackupRun(RunContext run, VolumeStore store, Optional<ImageCapture.Request> images) {
+        this.store = store;
+        this.earlier = store.runs();
+        this.images = images;
         this.run = run;
     }
 
@@ -108,7 +116,8 @@ public final class VolumeBackupRun {
             listener.warn(LocalizedMessage.of(VolumeBackupMessage.LEFTOVERS_DELETED, leftovers));
         }
         VolumePlan plan = VolumePlanner.plan(api, hosts, options);
-        listener.planned(plan.copies().size() + plan.dumps().size());
+        listener.planned(
+                plan.copies().size() + plan.dumps().size() + (request.images().isPresent() ? 1 : 0));
         VolumeCatalog catalog = store.catalog(Optional.of(request.origin().cluster()));
         try (var temporary = new TemporaryObjects(api, request.stateFolder(), warn);
                 VolumeWriters writers = store.writers()) {
@@ -130,7 +139,8 @@ public final class VolumeBackupRun {
                             listener,
                             // Jobs have limits of their own.
                             new Turns(hosts.usesJobs() ? Integer.MAX_VALUE : hosts.parallel())),
-                    store.runs());
+                    store,
+                    request.images());
             backups.storeInTime(plan, started.plus(request.timeout()));
             return new VolumeRun(
                     request.origin(),
@@ -157,9 +167,11 @@ public final class VolumeBackupRun {
         try {
             var _ = Watched.by(() -> requireTimeLeft(deadline)).get(() -> storeAll(plan));
         } catch (Problem late) {
-            Stream.concat(
+            Stream.of(
                             plan.dumps().stream().map(Dump::name),
-                            plan.copies().stream().map(Copy::name))
+                            plan.copies().stream().map(Copy::name),
+                            images.stream().map(_ -> VolumeName.IMAGES))
+                    .flatMap(names -> names)
                     .filter(name -> !stored.containsKey(name))
                     .forEach(name -> gaps.putIfAbsent(name, new Missing(name, Remark.of(late))));
         }
@@ -196,7 +208,19 @@ public final class VolumeBackupRun {
         if (run.options().pause().maxPause().isPresent()) {
             separate.report(members, together, stored);
         }
+        // Last, because the first backup of the images can take hours.
+        images.ifPresent(request -> attempt(VolumeName.IMAGES, () -> storeImages(request)));
         return true;
+    }
+
+    private void storeImages(ImageCapture.Request request) {
+        VolumeName name = VolumeName.IMAGES;
+        try (VolumeWriter writer =
+                run.writers().write(run.origin(), run.catalog().previous(name))) {
+            Transfer transfer =
+                    run.transfer().withProgress((done, total) -> run.listener().progress(name, done, total));
+            stored.put(name, ImageCapture.run(request, run.hosts(), store, run.catalog(), writer, transfer));
+        }
     }
 
     /** Returns the members that it has left out, because all their volumes had to wait, or a member that precedes them. */

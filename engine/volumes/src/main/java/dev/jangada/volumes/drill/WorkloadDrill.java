@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Restores the data of workloads into temporary namespaces, starts and checks it there, and removes everything. Not thread-safe. */
 public final class WorkloadDrill {
@@ -67,7 +68,8 @@ public final class WorkloadDrill {
             ObjectSource objects,
             boolean hasAllObjects,
             Path stateFolder,
-            Consumer<String> output) {}
+            Consumer<String> output,
+            Predicate<String> isImageStored) {}
 
     /**
      * The result for one workload.
@@ -137,15 +139,26 @@ public final class WorkloadDrill {
         dump.ifPresent(found -> loadDump(workload, found, limit, statements));
     }
 
-    private static void attempt(Statements statements, Runnable work) {
+    private void attempt(Statements statements, Runnable work) {
         try {
             work.run();
         } catch (Problem problem) {
             if (Interruption.caused(problem) || Thread.currentThread().isInterrupted()) {
                 throw problem;
             }
-            statements.stopped(problem);
+            statements.stopped(unlessStored(problem));
         }
+    }
+
+    /** An image that the backup has is no loss, even if its registry has deleted it. */
+    private Problem unlessStored(Problem problem) {
+        if (!problem.is(WorkloadMessage.IMAGE_NOT_PULLED)) {
+            return problem;
+        }
+        String image = String.valueOf(problem.localized().arguments().getFirst());
+        return context.isImageStored().test(image)
+                ? new Problem(problem, ExitCode.FAILED, WorkloadMessage.IMAGE_ONLY_STORED, image)
+                : problem;
     }
 
     private void startFiles(StoredWorkload workload, Duration limit, Statements statements) {

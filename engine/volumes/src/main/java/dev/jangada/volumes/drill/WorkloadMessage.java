@@ -29,6 +29,7 @@ public enum WorkloadMessage implements Message {
     MISSED_ONCE,
     MISSED_AGAIN,
     IMAGE_NOT_PULLED,
+    IMAGE_ONLY_STORED,
     REGISTRY_NOT_REACHED,
     CHECK_NOT_STARTED,
     COMMAND_FAILED,

@@ -125,7 +125,7 @@ public final class VolumeHistory {
         return new VolumeNeeds(used, describing);
     }
 
-    /** The same as {@link VolumeCatalog#find(AsOf)}, without looking at every volume backup for each of hundreds of backups. */
+    /** As {@link VolumeCatalog#find(AsOf)}, with the images, and without looking at every volume backup for each of hundreds of backups. */
     private Map<VolumeName, VolumeBackup> find(AsOf asOf) {
         var found = new HashMap<VolumeName, VolumeBackup>();
         byName.forEach((name, history) -> {

@@ -12,8 +12,8 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.images.ImageMessage;
 import dev.jangada.volumes.pause.PauseMessage;
-import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
@@ -51,6 +51,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         Optional<VolumeStatus.Run> newest = Optional.empty();
         Optional<LocalizedMessage> failure = Optional.empty();
         Optional<LocalizedMessage> fallback = Optional.empty();
+        Optional<VolumeStatus.Images> images = Optional.empty();
         var gaps = new TreeMap<String, LocalizedMessage>();
         var stored = new HashSet<String>();
         var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
@@ -65,21 +66,24 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                                 gaps.put(gap.name().toString(), gap.reason().localized()));
                 run.stored().stream()
                         .map(VolumeRun.Stored::summary)
-                        .filter(volume -> volume.method() != VolumeMethod.DUMP)
+                        .filter(volume -> volume.method().readsPvc())
                         .forEach(volume -> stored.add(volume.name().toString()));
                 run.stored().forEach(volume -> noteProtection(volume, unprotected));
                 noteInstants(run, apart);
+                if (entry.isFull()) {
+                    images = run.images().map(VolumeStatusReader::images);
+                }
                 if (run.pvcs() > 0) {
                     fallback = run.fallback().map(Remark::localized);
                 }
-                if (entry.isFull() && entry.volumes() == 0 && entry.gaps() > 0) {
+                if (entry.isFull() && entry.withoutImages() == 0 && entry.gaps() > 0) {
                     // A run in which every volume failed does not make the data any newer.
                     newest = entries.reversed().stream()
-                            .filter(earlier -> earlier.isFull() && earlier.volumes() > 0)
+                            .filter(earlier -> earlier.isFull() && earlier.withoutImages() > 0)
                             .findFirst()
                             .map(earlier -> new VolumeStatus.Run(
                                     earlier.time(),
-                                    earlier.volumes(),
+                                    earlier.withoutImages(),
                                     0,
                                     earlier.bytes(),
                                     run.notCovered().size()));
@@ -112,7 +116,19 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 attempted,
                 verification,
                 stored,
-                use(runs, entries, snapshots)));
+                use(runs, entries, snapshots),
+                images));
+    }
+
+    private static VolumeStatus.Images images(VolumeRun.Stored stored) {
+        return new VolumeStatus.Images(
+                stored.summary().started(),
+                stored.summary().files(),
+                stored.images().orElseThrow().wanted(),
+                stored.warnings().stream()
+                        .filter(warning -> warning.code().equals(ImageMessage.IMAGES_NOT_STORED.code()))
+                        .findFirst()
+                        .map(Remark::localized));
     }
 
     private static void noteInstants(VolumeRun run, Map<String, LocalizedMessage> apart) {

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param identifiers its boot ID and machine ID, as far as the kubelet reports them
  * @param isTainted whether it is cordoned, or reserved for certain Pods
  * @param pauseImage a pause image that the kubelet reports; it lists only the 50 largest images
+ * @param platform such as {@code linux/amd64}
+ * @param runtime the name of its container runtime, or {@code Talos}, whose containerd keeps no layers
  */
 public record Node(
         String name,
@@ -24,7 +26,10 @@ public record Node(
         Set<String> identifiers,
         boolean isReady,
         boolean isTainted,
-        Optional<String> pauseImage) {
+        Optional<String> pauseImage,
+        String platform,
+        String runtime) {
+
     private static final Pattern PAUSE_IMAGE = Pattern.compile("[^@]*/(mirrored-)?pause(-\\w+)?:[\\w.-]+");
 
     public static Node of(JsonNode node) {
@@ -48,11 +53,23 @@ public record Node(
                         .flatMap(image -> image.path("names").valueStream())
                         .map(JsonNode::asText)
                         .filter(PAUSE_IMAGE.asMatchPredicate())
-                        .findFirst());
+                        .findFirst(),
+                status.at("/nodeInfo/operatingSystem").asText() + "/"
+                        + status.at("/nodeInfo/architecture").asText(),
+                status.at("/nodeInfo/osImage").asText().startsWith("Talos")
+                        ? "Talos"
+                        : status.at("/nodeInfo/containerRuntimeVersion")
+                                .asText()
+                                .replaceFirst("(?s):.*", ""));
+    }
+
+    /** Other runtimes do not keep the compressed layers, from which the digests are computed. */
+    public boolean hasStorableImages() {
+        return runtime.equals("containerd");
     }
 
     Node onAnyMachine() {
-        return new Node(name, labels, addresses, Set.of(), isReady, isTainted, pauseImage);
+        return new Node(name, labels, addresses, Set.of(), isReady, isTainted, pauseImage, platform, runtime);
     }
 
     /** Whether this node satisfies the required node affinity of a PV. Every node does if there is none. */

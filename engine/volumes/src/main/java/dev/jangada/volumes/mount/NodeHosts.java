@@ -85,6 +85,11 @@ public final class NodeHosts implements AutoCloseable {
         this.transport = Optional.empty();
     }
 
+    /** All nodes, by name. */
+    public List<Node> all() {
+        return List.copyOf(nodes.values());
+    }
+
     /** Why data has taken a slower way than the settings intend. */
     public Optional<Problem> fallback() {
         return transport.flatMap(NodeTransport::fallback);

@@ -97,6 +97,10 @@ final class RecordJson {
                     .put("snapshot", volume.snapshot().toString())
                     .put("addedBytes", volume.addedBytes());
             warnings(entry, volume.warnings());
+            volume.images()
+                    .ifPresent(images -> entry.putObject("images")
+                            .put("tree", images.tree().toString())
+                            .put("wanted", images.wanted()));
             volume.holds().forEach(hold -> entry.withArrayProperty("holds").add(hold.tag()));
         }
         missing(json.putArray("gaps"), run.gaps());
@@ -124,7 +128,12 @@ final class RecordJson {
                                         summary(volume),
                                         volume.path("addedBytes").asLong(),
                                         list(volume, "warnings", RecordJson::remark),
-                                        Hold.among(list(volume, "holds", JsonNode::asText)))),
+                                        Hold.among(list(volume, "holds", JsonNode::asText)),
+                                        object(volume, "images")
+                                                .map(images -> new VolumeRun.Images(
+                                                        Id.parse(images.required("tree")
+                                                                .asText()),
+                                                        images.path("wanted").asInt())))),
                         list(json, "gaps", RecordJson::missing),
                         list(json, "notCovered", RecordJson::missing),
                         object(json, "failure").map(RecordJson::remark),

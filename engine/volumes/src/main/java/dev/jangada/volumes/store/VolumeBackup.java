@@ -49,9 +49,9 @@ public record VolumeBackup(
         return summary.started();
     }
 
-    /** Whether it has the files of the volume, and not only dumps. */
+    /** Whether it has the files of a PVC, and not dumps or images. */
     public boolean hasFiles() {
-        return summary.method() != VolumeMethod.DUMP;
+        return summary.method().readsPvc();
     }
 
     /** Whether it is a built-in dump that was made because the files of a database were not consistent. */

@@ -35,12 +35,13 @@ public record VolumeCatalog(List<VolumeBackup> all, List<Problem> damaged) {
         return history(name).stream().filter(asOf::admits).reduce((_, newer) -> newer);
     }
 
-    /** The data of every volume for a source, by name. It includes PVCs that had been deleted by then. */
+    /** The data of every PVC and dump for a source, by name. It includes PVCs that had been deleted by then. */
     public SortedMap<VolumeName, VolumeBackup> find(AsOf asOf) {
         var found = new TreeMap<VolumeName, VolumeBackup>();
         all.stream()
                 .filter(backup -> !backup.isUndoCopy() && asOf.admits(backup))
                 .forEach(backup -> found.put(backup.name(), backup));
+        found.remove(VolumeName.IMAGES);
         return found;
     }
 

@@ -188,14 +188,16 @@ final class VolumeJudge {
     }
 
     private boolean isCache(VolumeBackup volume) {
-        return volume.hasFiles()
-                && (CACHE_NAME.matcher(volume.name().name()).matches()
-                        || volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE
-                        || ifReadable(() -> store.content(volume)
-                                        .files()
-                                        .find(CACHE_MARKER)
-                                        .isPresent())
-                                .orElse(false));
+        // Images come and go with their workloads.
+        return volume.name().equals(VolumeName.IMAGES)
+                || (volume.hasFiles()
+                        && (CACHE_NAME.matcher(volume.name().name()).matches()
+                                || volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE
+                                || ifReadable(() -> store.content(volume)
+                                                .files()
+                                                .find(CACHE_MARKER)
+                                                .isPresent())
+                                        .orElse(false)));
     }
 
     private boolean isOtherClaim(VolumeBackup earlier, VolumeRecord record) {

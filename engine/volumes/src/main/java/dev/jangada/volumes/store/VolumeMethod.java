@@ -9,7 +9,9 @@ public enum VolumeMethod implements Coded {
     /** Files from a temporary volume that was created from a CSI snapshot. */
     SNAPSHOT("snapshot"),
     /** The output of a command in the application's Pod. */
-    DUMP("dump");
+    DUMP("dump"),
+    /** The container images from the nodes; only for {@link VolumeName#IMAGES}. */
+    IMAGES("images");
 
     private final String code;
 
@@ -20,5 +22,16 @@ public enum VolumeMethod implements Coded {
     @Override
     public String code() {
         return code;
+    }
+
+    /** Earlier releases take an unknown method for damage. They keep and copy a dump, and restore it nowhere. */
+    @Override
+    public String storedCode() {
+        return this == IMAGES ? DUMP.code : code;
+    }
+
+    /** Whether the data is that of a PVC. */
+    public boolean readsPvc() {
+        return this == FILES || this == SNAPSHOT;
     }
 }

@@ -7,6 +7,9 @@ import java.util.Optional;
 /** The namespace and name of a PVC, under which its data is stored. */
 public record VolumeName(String namespace, String name) implements Comparable<VolumeName> {
 
+    /** The container images of a cluster are stored as one volume. No namespace can have this name. */
+    public static final VolumeName IMAGES = new VolumeName("_cluster", "images");
+
     private static final Comparator<VolumeName> BY_NAMESPACE_AND_NAME =
             Comparator.comparing(VolumeName::namespace).thenComparing(VolumeName::name);
 

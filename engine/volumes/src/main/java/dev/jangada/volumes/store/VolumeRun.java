@@ -103,12 +103,26 @@ public record VolumeRun(
 
     /** How many of the stored volume backups are PVCs. */
     public long pvcs() {
-        return stored.size() - dumps();
+        return stored.stream()
+                .filter(volume -> volume.summary().method().readsPvc())
+                .count();
     }
 
-    /** The size of all files that were backed up. */
+    /** The stored PVCs and dumps. */
+    public List<Stored> volumes() {
+        return stored.stream()
+                .filter(volume -> volume.summary().method() != VolumeMethod.IMAGES)
+                .toList();
+    }
+
+    /** The stored container images. Their summary counts images as files. */
+    public Optional<Stored> images() {
+        return stored.stream().filter(volume -> volume.images().isPresent()).findFirst();
+    }
+
+    /** The size of the {@link #volumes}. */
     public long bytes() {
-        return stored.stream().mapToLong(volume -> volume.summary().bytes()).sum();
+        return volumes().stream().mapToLong(volume -> volume.summary().bytes()).sum();
     }
 
     /** By how many bytes the repository grew. */
@@ -123,7 +137,19 @@ public record VolumeRun(
      * @param addedBytes by how much that repository grew
      * @param holds the holds of the volume that were open after this backup
      */
-    public record Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings, List<Hold> holds) {
+    public record Stored(
+            Id snapshot,
+            VolumeSummary summary,
+            long addedBytes,
+            List<Remark> warnings,
+            List<Hold> holds,
+            Optional<Images> images) {
+
+        /** A PVC or dump. */
+        public Stored(Id snapshot, VolumeSummary summary, long addedBytes, List<Remark> warnings, List<Hold> holds) {
+            this(snapshot, summary, addedBytes, warnings, holds, Optional.empty());
+        }
+
         public Stored {
             warnings = List.copyOf(warnings);
             holds = List.copyOf(holds);
@@ -131,9 +157,17 @@ public record VolumeRun(
 
         /** The same backup with other warnings. */
         public Stored withWarnings(List<Remark> others) {
-            return new Stored(snapshot, summary, addedBytes, others, holds);
+            return new Stored(snapshot, summary, addedBytes, others, holds, images);
         }
     }
+
+    /**
+     * What a run says about its backup of images.
+     *
+     * @param tree the root of its snapshot, which is the same in every copy
+     * @param wanted how many images it should have
+     */
+    public record Images(Id tree, int wanted) {}
 
     /** A PVC without data in this run, and why. */
     public record Missing(VolumeName name, Remark reason) {}

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Stores and lists the records of runs. They are small snapshots in the outer repository, so that status and lists never
@@ -35,6 +36,7 @@ public final class VolumeRuns {
     private static final String FAILED_TAG = "failed";
     private static final String MANUAL_TAG = Backup.TAG + "-manual";
     private static final String SCHEDULED_TAG = Backup.TAG + "-scheduled";
+    private static final String IMAGES_KEY = Backup.TAG + "-images";
     private static final String FAILURES_ACCEPTED_TAG = Backup.TAG + "-failures-accepted";
 
     private final Repository repository;
@@ -115,7 +117,18 @@ public final class VolumeRuns {
                         .filter(tag -> Backup.isOwn(tag) && !tag.equals(RUN_TAG))
                         .toList())
                 .orElseGet(() -> VolumeHolds.tags(earlier, run, accepting)));
-        marks.stream().filter(mark -> !tags.contains(mark)).forEach(tags::add);
+        Stream.concat(
+                        marks.stream(),
+                        run
+                                .images()
+                                .flatMap(VolumeRun.Stored::images)
+                                .map(images -> Tags.tag(IMAGES_KEY, images.tree()))
+                                .stream())
+                .filter(mark -> !tags.contains(mark))
+                .forEach(tags::add);
+        if (run.volumes().size() == run.stored().size()) {
+            tags.removeIf(tag -> tag.startsWith(IMAGES_KEY));
+        }
         tags.addAll(run.origin().tags());
         tags.add(Tags.tag("volumes", run.stored().size()));
         tags.add(Tags.tag("gaps", run.gaps().size()));
@@ -150,7 +163,7 @@ public final class VolumeRuns {
     }
 
     /** The runs of a cluster, oldest first, including those that only the record of snapshots still has. */
-    List<Entry> withVanished(String cluster) {
+    public List<Entry> withVanished(String cluster) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
         return list(repository.record().lossesIfMissed().togetherWith(snapshots), Optional.of(cluster));
     }
@@ -223,7 +236,7 @@ public final class VolumeRuns {
     /**
      * A run as its snapshot document describes it.
      *
-     * @param volumes how many volumes were backed up
+     * @param volumes how many volume backups it has stored, including that of the images
      * @param gaps how many could not be
      * @param bytes the size of all files that were backed up
      * @param hasFailed whether the run has a {@link VolumeRun#failure}
@@ -240,6 +253,16 @@ public final class VolumeRuns {
             boolean isLimited,
             boolean hasFailed,
             List<String> tags) {
+
+        /** How many PVCs and dumps were backed up. */
+        public long withoutImages() {
+            return volumes - (new Tags(tags).find(IMAGES_KEY).isPresent() ? 1 : 0);
+        }
+
+        /** Whether this run has stored exactly these images. */
+        public boolean confirms(VolumeBackup images) {
+            return tags.contains(Tags.tag(IMAGES_KEY, images.tree())) && origin.equals(images.origin());
+        }
 
         /** Whether it only records that holds were accepted. */
         public boolean isAcceptance() {

@@ -31,6 +31,10 @@ public record VolumeSummary(
         boolean isUnprotected,
         Membership membership) {
 
+    public VolumeSummary {
+        method = name.equals(VolumeName.IMAGES) ? VolumeMethod.IMAGES : method;
+    }
+
     /** A backup without a pause or a known database. */
     public VolumeSummary(
             VolumeName name,

@@ -8,6 +8,7 @@ import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.repository.write.DirectoryWriter;
@@ -18,6 +19,7 @@ import dev.jangada.volumes.mover.Mover;
 import dev.jangada.volumes.mover.VolumeLocation;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +132,19 @@ public final class VolumeWriter implements AutoCloseable {
      * @throws Problem if anything could not be saved
      */
     public VolumeRun.Stored finish(VolumeRecord record) {
+        return finish(record, _ -> Optional.empty());
+    }
+
+    /**
+     * As {@link #finish(VolumeRecord)}, for {@link VolumeName#IMAGES}.
+     *
+     * @param wanted how many images it should have
+     */
+    public VolumeRun.Stored finishImages(VolumeRecord record, int wanted) {
+        return finish(record, tree -> Optional.of(new VolumeRun.Images(tree, wanted)));
+    }
+
+    private VolumeRun.Stored finish(VolumeRecord record, Function<Id, Optional<VolumeRun.Images>> images) {
         if (dumps != null) {
             dumps.close();
         }
@@ -155,7 +170,8 @@ public final class VolumeWriter implements AutoCloseable {
                 record.summary(),
                 written.storedBytes() + storedElsewhere,
                 record.warnings(),
-                Hold.among(written.snapshot().tags()));
+                Hold.among(written.snapshot().tags()),
+                images.apply(written.snapshot().tree()));
     }
 
     @Override

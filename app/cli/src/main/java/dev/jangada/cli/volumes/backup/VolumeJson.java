@@ -66,7 +66,7 @@ public final class VolumeJson {
                 .put("seconds", Duration.between(run.started(), run.finished()).toMillis() / 1000.0);
         run.failure().ifPresent(reason -> put(json.putObject("failure"), reason));
         ArrayNode volumes = json.putArray("stored");
-        for (Stored stored : run.stored()) {
+        for (Stored stored : run.volumes()) {
             VolumeSummary summary = stored.summary();
             ObjectNode volume = add(volumes, summary.name(), summary.method(), summary.consistency())
                     .put("withHooks", summary.withHooks())
@@ -77,6 +77,14 @@ public final class VolumeJson {
             addProtection(volume, summary);
             addWarnings(volume, stored.warnings());
         }
+        run.images()
+                .ifPresent(images -> addWarnings(
+                        json.putObject("images")
+                                .put("stored", images.summary().files())
+                                .put("wanted", images.images().orElseThrow().wanted())
+                                .put("bytes", images.summary().bytes())
+                                .put("storedBytes", images.addedBytes()),
+                        images.warnings()));
         return addMissing(json, run.gaps(), run.notCovered());
     }
 

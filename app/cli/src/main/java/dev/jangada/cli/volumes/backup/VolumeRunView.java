@@ -98,13 +98,14 @@ public final class VolumeRunView implements VolumeListener {
                 VolumeTextMessage.RUN_SUMMARY,
                 run.pvcs(),
                 Duration.between(run.started(), run.finished()),
-                terminal.size(run.addedBytes()),
+                terminal.size(
+                        run.volumes().stream().mapToLong(Stored::addedBytes).sum()),
                 run.notCovered().size(),
                 run.dumps());
         var table = new TextTable(2);
         table.omitIfTooWide(2);
         table.row(List.of(terminal.text(VolumeTextMessage.RUN_COLUMNS).split(",", -1)));
-        for (Stored stored : run.stored()) {
+        for (Stored stored : run.volumes()) {
             VolumeSummary summary = stored.summary();
             table.row(List.of(
                     Terminal.printable(summary.name().toString()),
@@ -112,10 +113,17 @@ public final class VolumeRunView implements VolumeListener {
                     terminal.text(VolumeTextMessage.NUMBER, summary.files()),
                     terminal.size(summary.bytes())));
         }
-        if (!run.stored().isEmpty()) {
+        if (!run.volumes().isEmpty()) {
             terminal.print(table);
         }
-        explain(terminal, run.stored().stream().map(stored -> stored.summary().consistency()));
+        explain(terminal, run.volumes().stream().map(stored -> stored.summary().consistency()));
+        run.images()
+                .ifPresent(images -> terminal.say(
+                        VolumeTextMessage.IMAGES_SUMMARY,
+                        images.summary().files(),
+                        images.images().orElseThrow().wanted(),
+                        terminal.size(images.summary().bytes()),
+                        terminal.size(images.addedBytes())));
         printNotes(terminal, run);
     }
 

@@ -21,6 +21,7 @@ enum VolumeTextMessage implements Message {
     PROGRESS_VOLUMES,
     /** PVCs, the duration, the new data, skipped volumes, dumps. */
     RUN_SUMMARY,
+    IMAGES_SUMMARY,
     RUN_COLUMNS,
     NUMBER,
     /** The backup, the number of gaps. */

@@ -16,7 +16,7 @@ public final class VolumeDataJson {
     public static ObjectNode of(VolumeRuns.Entry run) {
         return Json.object()
                 .put("complete", run.isComplete())
-                .put("count", run.volumes())
+                .put("count", run.withoutImages())
                 .put("failed", run.gaps())
                 .put("bytes", run.bytes());
     }

@@ -81,7 +81,12 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                 volumeData(format, DataResult.of(report)),
                 retry(context, stage, report),
                 report.ended().isPresent() ? Html.NONE : steps(format, stage),
-                readiness(context, readiness, isStarting),
+                readiness(
+                        context,
+                        readiness,
+                        isStarting,
+                        data.commandLine(
+                                ReadinessResult.importArguments(report.plan().header()))),
                 ConsequenceList.of(format, consequences.groupsForReport()),
                 tag("div.row", done(format, report), records(format, report)),
                 next(context, stage, report, consequences),
@@ -133,7 +138,8 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                                         text(RestorePageMessage.DATA_NOT_WRITTEN, String.join(", ", data.kept())))))));
     }
 
-    private static Html readiness(PageContext context, ReadinessResult result, boolean isStarting) {
+    private static Html readiness(
+            PageContext context, ReadinessResult result, boolean isStarting, String importCommand) {
         Html state = switch (result) {
             case ReadinessResult.NothingToCheck _ -> Html.NONE;
             case ReadinessResult.Unknown(Problem problem) ->
@@ -152,6 +158,9 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                         attr("aria-labelledby", "works"),
                         tag("h2#works", RestorePageMessage.READINESS),
                         state,
+                        result.unpulled(importCommand)
+                                .map(hint -> Sentences.paragraph(
+                                        hint.in(context.format().locale()))),
                         when(!result.isReady(), p(link(context.here(), RestorePageMessage.READINESS_CHECK_AGAIN))));
     }
 

@@ -14,8 +14,10 @@ import java.util.Optional;
  * @param boundPvcs the PVCs that are bound
  * @param pvcs all PVCs
  * @param notReady the workloads that lack ready Pods, and the PVCs that are not bound
+ * @param unpulled the images that Pods in the namespaces of those workloads cannot pull
  */
-public record Readiness(long readyPods, long wantedPods, long boundPvcs, long pvcs, List<NotReady> notReady) {
+public record Readiness(
+        long readyPods, long wantedPods, long boundPvcs, long pvcs, List<NotReady> notReady, List<String> unpulled) {
     public Readiness {
         notReady = List.copyOf(notReady);
     }

@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.restore.readiness;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlannedData;
@@ -10,12 +11,16 @@ import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
+import dev.jangada.kube.cluster.storage.ImagePulls;
+import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
+import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Reads the status of the workloads and PVCs that a plan writes or finds unchanged. Jobs are not checked, because they need not stay ready. */
 public final class ReadinessCheck {
@@ -122,7 +128,39 @@ public final class ReadinessCheck {
                 wantedPods,
                 boundPvcs,
                 objects.getOrDefault(RestoredKinds.PVC, Set.of()).size(),
-                notReady);
+                notReady,
+                unpulled(cluster, notReady));
+    }
+
+    /** Only a hint, which the lack of a permission must not turn into an unknown state. */
+    private static List<String> unpulled(ObjectSource cluster, List<Readiness.NotReady> notReady) {
+        List<ObjectKey> workloads = notReady.stream()
+                .map(Readiness.NotReady::object)
+                .filter(key -> !key.groupKind().equals(RestoredKinds.PVC))
+                .toList();
+        var images = new ConcurrentSkipListSet<String>();
+        try {
+            cluster.kinds().find(POD).filter(_ -> !workloads.isEmpty()).ifPresent(pods -> {
+                var _ = cluster.read(
+                        pods,
+                        inNamespacesOf(workloads)
+                                .withSelectors(LabelSelector.ALL, FieldSelector.of("status.phase=Pending")),
+                        pod -> images.addAll(ImagePulls.failing(pod.tree())));
+            });
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+        }
+        return List.copyOf(images);
+    }
+
+    private static Selection inNamespacesOf(Collection<ObjectKey> keys) {
+        List<Glob> namespaces =
+                keys.stream().map(ObjectKey::namespace).distinct().map(Glob::of).toList();
+        return namespaces.size() > MAX_NAMESPACE_LISTS
+                ? Selection.ALL
+                : Selection.ALL.withNamespaces(namespaces, List.of());
     }
 
     private static Optional<Reason> whyUnclaimed(ObjectSource cluster, ReservedVolumes volumes, ObjectKey key) {
@@ -135,14 +173,9 @@ public final class ReadinessCheck {
     }
 
     private static Map<ObjectKey, Count> read(ObjectSource cluster, GroupKind kind, Set<ObjectKey> keys) {
-        List<Glob> namespaces =
-                keys.stream().map(ObjectKey::namespace).distinct().map(Glob::of).toList();
-        Selection selection = namespaces.size() > MAX_NAMESPACE_LISTS
-                ? Selection.ALL
-                : Selection.ALL.withNamespaces(namespaces, List.of());
         var counts = new HashMap<ObjectKey, Count>();
         cluster.kinds().find(kind).ifPresent(served -> {
-            var _ = cluster.read(served, selection, object -> {
+            var _ = cluster.read(served, inNamespacesOf(keys), object -> {
                 if (keys.contains(object.key())) {
                     counts.put(object.key(), count(kind, object.tree()));
                 }

@@ -1,0 +1,11 @@
+package dev.jangada.operations.images;
+
+import dev.jangada.problem.Message;
+
+/** The messages about the images of a backup. */
+public enum ImagesMessage implements Message {
+    NO_IMAGES,
+    IMAGES_ELSEWHERE,
+    IMAGES_DAMAGED,
+    NO_SUCH_IMAGE,
+}

@@ -1,0 +1,22 @@
+package dev.jangada.volumes.images;
+
+import dev.jangada.problem.Message;
+
+/** The messages about container images. */
+public enum ImageMessage implements Message {
+    IMAGES_NOT_STORED,
+    ON_NO_NODE,
+    LAYERS_MISSING,
+    NODES_NOT_READ,
+    NOT_DOWNLOADED,
+    TWO_REASONS,
+    NODE_NOT_READY_FOR_IMAGES,
+    RUNTIME_NOT_COVERED,
+    CONTAINERD_FAILED,
+    NO_ROOM_FOR_IMAGE,
+    BLOB_DIFFERS,
+    IMAGES_UNCONFIRMED,
+    IMAGE_LIST_UNREADABLE,
+    IMPORTING,
+    NOT_IMPORTED,
+}

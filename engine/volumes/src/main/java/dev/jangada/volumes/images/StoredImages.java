@@ -1,0 +1,151 @@
+package dev.jangada.volumes.images;
+
+import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.TreePath;
+import dev.jangada.filetree.tar.TarWriter;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Node;
+import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeContent;
+import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.store.VolumeStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * An open backup of images. Jobs can write to the volume repository, so it is opened only if a run record in the outer repository has the ID
+ * of its tree, which covers every name and byte.
+ */
+public final class StoredImages {
+
+    private final VolumeBackup backup;
+    private final VolumeContent content;
+    private final ImageList list;
+    private final Map<String, Node> files = new HashMap<>();
+    private final Map<String, StoredImage> byDigest = new HashMap<>();
+
+    private StoredImages(VolumeBackup backup, VolumeContent content) {
+        this.backup = backup;
+        this.content = content;
+        this.list = ImageList.read(content.tree().read(ImageList.FILE));
+        content.tree().list(VolumeContent.DATA + "/" + Layout.BLOBS).forEach(file -> files.put(file.name(), file));
+        list.images().forEach(image -> byDigest.put(image.root().digest() + image.platform(), image));
+    }
+
+    /**
+     * Opens the last of some backups of images that a run record confirms.
+     *
+     * @param warn is told about a later one
+     * @throws Problem if it cannot be read
+     */
+    public static Optional<StoredImages> newest(
+            VolumeStore store, List<VolumeBackup> candidates, Consumer<Problem> warn) {
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        VolumeBackup last = candidates.getLast();
+        List<VolumeRuns.Entry> runs = store.runs().withVanished(last.origin().cluster());
+        Optional<VolumeBackup> confirmed = candidates.reversed().stream()
+                .filter(backup -> runs.stream().anyMatch(run -> run.confirms(backup)))
+                .findFirst();
+        if (!confirmed.equals(Optional.of(last))) {
+            warn.accept(new Problem(
+                    ExitCode.DONE, ImageMessage.IMAGES_UNCONFIRMED, last.id().brief(), last.time()));
+        }
+        return confirmed.map(backup -> new StoredImages(backup, store.content(backup)));
+    }
+
+    public VolumeBackup backup() {
+        return backup;
+    }
+
+    public ImageList list() {
+        return list;
+    }
+
+    /** Whether a container's image is among them, under its tag or its digest. */
+    public boolean has(String reference) {
+        return ImageName.of(reference)
+                .filter(name ->
+                        list.images().stream().anyMatch(image -> image.names().contains(name)))
+                .isPresent();
+    }
+
+    Map<String, Node> files() {
+        return files;
+    }
+
+    Optional<StoredImage> find(Descriptor root, String platform) {
+        return Optional.ofNullable(byDigest.get(root.digest() + platform));
+    }
+
+    InputStream read(Node file) {
+        return content.tree().read(file);
+    }
+
+    /** The size of the blobs of some images. */
+    public long bytes(List<StoredImage> images) {
+        return blobs(images).mapToLong(Node::size).sum();
+    }
+
+    private Stream<Node> blobs(List<StoredImage> images) {
+        return images.stream()
+                .flatMap(image -> image.blobs().stream())
+                .distinct()
+                .map(this::blob);
+    }
+
+    private Node blob(String name) {
+        return Objects.requireNonNull(files.get(name), name);
+    }
+
+    /**
+     * Writes some images as a tar archive of an OCI layout.
+     *
+     * @param isNamed the names that the archive may have
+     * @param progress is told the size of each blob that is written
+     * @throws Problem if the repository cannot be read
+     */
+    public void archive(List<StoredImage> images, Predicate<String> isNamed, OutputStream out, LongConsumer progress)
+            throws IOException {
+        var tar = new TarWriter(out);
+        for (Map.Entry<String, byte[]> document :
+                Layout.documents(images, isNamed, this::blob).entrySet()) {
+            add(tar, document.getKey(), document.getValue().length, stream -> stream.write(document.getValue()));
+        }
+        Optional<RepositoryLock> lock = content.repository().lockForReading();
+        try {
+            for (Node file : blobs(images).toList()) {
+                add(
+                        tar,
+                        Layout.BLOBS + "/" + file.name(),
+                        file.size(),
+                        stream -> content.tree().copy(file, stream));
+                progress.accept(file.size());
+            }
+        } finally {
+            lock.ifPresent(RepositoryLock::close);
+        }
+        tar.finish();
+    }
+
+    private static void add(TarWriter tar, String path, long size, TarWriter.Content data) throws IOException {
+        TreePath name = TreePath.of(path);
+        tar.addFile(
+                Entry.stored(name, Node.file(name.nodeName(), Layout.FILE, size, List.of())),
+                new long[] {0, size},
+                data);
+    }
+}

@@ -1,0 +1,57 @@
+# shellcheck shell=sh
+# Reads and imports the images of a node's containerd. Runs as root.
+#   list          prints the directory of the content store, and then the kubelet's images
+#   read STORE    for each blob on standard input, prints its size in a line and its content, or "-"
+#   fetch IMAGE   downloads it into a containerd namespace that the kubelet does not use, and prints it
+#   release       deletes those downloads
+#   space STORE   prints the size of its file system and the free space, in KiB
+#   import        imports the archive on standard input
+set -eu
+PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/opt/bin:/var/lib/rancher/rke2/bin
+export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1
+CONTAINERD_ADDRESS=/run/k3s/containerd/containerd.sock
+hosts=$(echo /var/lib/rancher/*/agent/etc/containerd/certs.d)
+[ -S "$CONTAINERD_ADDRESS" ] || CONTAINERD_ADDRESS=/run/containerd/containerd.sock hosts=/etc/containerd/certs.d
+export CONTAINERD_ADDRESS
+
+client() {
+  # A Job has its own programs in the place of the node's.
+  if [ "$(readlink /proc/self/ns/mnt)" = "$(readlink /proc/1/ns/mnt)" ]; then
+    ctr --namespace "$@"
+  else
+    nsenter --target=1 --mount -- ctr --namespace "$@"
+  fi
+}
+
+release() {
+  for name in $(client jangada images list --quiet); do client jangada images remove --sync "$name" >/dev/null; done
+}
+
+case $1 in
+  list)
+    store=$(client k8s.io plugins list --detailed id==content)
+    echo "$store" | sed -n 's/^[[:space:]]*root[[:space:]]*//p'
+    # A killed run may have left some.
+    release
+    client k8s.io images list
+    ;;
+  read)
+    cd -- "$2/blobs/sha256"
+    while read -r blob; do
+      # An open file stays readable if containerd deletes it.
+      if [ -f "$blob" ] && command exec 3<"$blob"; then
+        stat -L -c %s /proc/self/fd/3
+        cat <&3
+      else
+        echo -
+      fi
+    done
+    ;;
+  fetch)
+    client jangada content fetch --hosts-dir "$hosts" "$2" >/dev/null
+    client jangada images list "name==\"$2\""
+    ;;
+  release) release ;;
+  space) df -Pk -- "$2" | awk 'NR == 2 {print $2, $4}' ;;
+  import) client k8s.io images import - >/dev/null ;;
+esac
