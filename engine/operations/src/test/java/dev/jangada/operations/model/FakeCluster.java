@@ -37,6 +37,7 @@ final class FakeCluster {
 
     final Set<String> unreachableHosts = ConcurrentHashMap.newKeySet();
     volatile boolean isEtcdRefusing;
+    volatile FakeImages images = new FakeImages();
 
     /** When a PVC last got the name of an earlier one. */
     Instant lastReplacement = Instant.EPOCH;
@@ -61,6 +62,7 @@ final class FakeCluster {
         keys = new FakeKeys(random.nextLong(1, Long.MAX_VALUE));
         objectsRevision = 0;
         volumes.clear();
+        images = new FakeImages();
         put("namespaces", "Namespace", "", "kube-system", "");
         put("namespaces", "Namespace", "", "shop", "");
         for (String host : HOSTS) {
@@ -141,6 +143,23 @@ final class FakeCluster {
                 (",'spec':{'nodeName':'%s','volumes':[{'name':'data','persistentVolumeClaim':{'claimName':'%s'}}],"
                                 + "'containers':[{'name':'db','image':'mysql','volumeMounts':[{'name':'data','mountPath':'/data'}]}]},'status':{'phase':'Running'}")
                         .formatted(volume.node, volume.name.substring("shop/".length())));
+    }
+
+    /** Starts a new version of a Pod, on nodes that report containerd from now on. */
+    void releaseImage() {
+        HOSTS.forEach(
+                host -> put(
+                        "minions",
+                        "Node",
+                        "",
+                        host,
+                        ",'status':{'conditions':[{'type':'Ready','status':'True'}],'nodeInfo':{'containerRuntimeVersion':'containerd://2'}}"));
+        put(
+                "pods",
+                "Pod",
+                "kube-system",
+                "web",
+                ",'spec':{'containers':[{'image':'%s'}]}".formatted(images.release(text(12))));
     }
 
     void fill(FakeVolume volume, String prefix) {

@@ -39,7 +39,7 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
         List<String> words = command.words();
         var errors = new StringBuilder();
         if (!words.equals(List.of("true"))) {
-            int script = words.contains("tree.sh") ? words.indexOf("tree.sh") : words.indexOf("-c") + 2;
+            int script = words.lastIndexOf("-c") + 2;
             List<String> arguments = words.subList(script + 1, words.size());
             try {
                 String printed = switch (words.get(script)) {
@@ -54,6 +54,7 @@ record FakeHost(String name, FakeCluster cluster, FakeTime time) implements Conn
                                         .map(path -> path + "\0\0\0")
                                         .collect(Collectors.joining())
                                 : "";
+                    case "images.sh" -> cluster.images.answer(name, arguments.getFirst(), command);
                     case "tree.sh" -> tree(arguments, command);
                     default -> throw new IllegalArgumentException("FakeHost does not know " + words.get(script));
                 };

@@ -174,7 +174,7 @@ final class Model {
         String name = backup.sourceName() + " of " + now.time().truncatedTo(ChronoUnit.SECONDS);
         var promise = new Promise(name, now, restoredVolumes(restorer, now, new AsOf.OfBackup(backup)));
         Set<String> own = restorer.volumes().all().stream()
-                .filter(volume -> volume.hasFiles() && volume.origin().belongsTo(backup))
+                .filter(volume -> volume.dumps() == 0 && volume.origin().belongsTo(backup))
                 .map(volume -> volume.name().toString())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (effect == Effect.BACKS_UP_VOLUMES || effect == Effect.BACKS_UP_AND_APPLIES_RULES) {

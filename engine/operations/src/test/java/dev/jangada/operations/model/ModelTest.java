@@ -3,6 +3,7 @@ package dev.jangada.operations.model;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +44,18 @@ class ModelTest extends SimulatedLives {
     @Test
     void theGuaranteesHoldForADatabaseWithADump() {
         liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, DumpedDatabase::play));
+    }
+
+    @Test
+    void theGuaranteesHoldForImages() {
+        String names = System.getProperty("jangada.model.episodes", "BROKEN_SSH|DAMAGED_FILE|COPIES|MIGRATION");
+        List<Episode> episodes = Stream.concat(
+                        Episode.all().stream().filter(episode -> episode.name().matches(names)),
+                        Stream.of(new Episode("COLLECTED_IMAGE", KeptImages::outliveNodesAndExpire)))
+                .toList();
+        liveAll(
+                episodes.size(),
+                number -> live(FIRST_SEED, FIRST_SEED, life -> KeptImages.play(life, episodes.get(number))));
     }
 
     @Test

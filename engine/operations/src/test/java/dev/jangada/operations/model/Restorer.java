@@ -163,7 +163,9 @@ final class Restorer implements AutoCloseable {
             var _ = store.record(backup);
             var files = new TreeMap<String, String>();
             StoredTree tree = store.content(backup).files();
-            tree.walk("", (path, _) -> files.put(path, text(tree.read(path))));
+            tree.walk(
+                    backup.name().equals(VolumeName.IMAGES) ? "blobs/sha256" : "",
+                    (path, node) -> files.put(node.name(), text(tree.read(path))));
             return files;
         });
     }

@@ -1,6 +1,7 @@
 package dev.jangada.operations.model;
 
 import dev.jangada.etcd.storage.mvcc.Change;
+import dev.jangada.volumes.store.VolumeName;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,10 @@ record Truth(
             if (hosts.containsKey(volume.node)) {
                 readable.add(volume.name);
             }
+        }
+        if (choices.hasImages) {
+            volumes.put(VolumeName.IMAGES.toString(), cluster.images.blobs());
+            readable.add(VolumeName.IMAGES.toString());
         }
         return new Truth(
                 time,

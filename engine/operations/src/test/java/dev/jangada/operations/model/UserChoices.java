@@ -19,6 +19,7 @@ final class UserChoices {
     int pruneDays = 3;
     boolean hasEtcd = true;
     boolean hasVolumes = true;
+    boolean hasImages;
     boolean hasCache;
 
     /** Whether the files with the even numbers are excluded in all volumes. */
@@ -52,17 +53,18 @@ final class UserChoices {
                 retention: {%8$s}
                 hosts:
                 """.formatted(
-                Machine.NAME,
-                folder,
-                hasEtcd ? ", etcd: {endpoints: ['" + etcd + "']}" : "",
-                repository,
-                24 * periodDays + 6,
-                pruneDays,
-                hasVolumes
-                        ? "{databaseCommands: true" + (hasExclusions ? ", excludePaths: ['*0', '*2', '*4']}" : "}")
-                        : "false",
-                retention(),
-                copyOnly));
+                        Machine.NAME,
+                        folder,
+                        hasEtcd ? ", etcd: {endpoints: ['" + etcd + "']}" : "",
+                        repository,
+                        24 * periodDays + 6,
+                        pruneDays,
+                        hasVolumes
+                                ? "{databaseCommands: true" + (hasImages ? ", images: true" : "")
+                                        + (hasExclusions ? ", excludePaths: ['*0', '*2', '*4']}" : "}")
+                                : "false",
+                        retention(),
+                        copyOnly));
         hosts.forEach(host ->
                 yaml.append("  - {name: %1$s, address: %1$s.invalid, roles: [control-plane]}\n".formatted(host)));
         return yaml.append("copies: [").append(copies.get()).append("]\n").toString();
