@@ -174,6 +174,24 @@ final class JobsOnHostTest {
     }
 
     @Test
+    void imagesAreReadAndImported(@TempDir Path folder) throws IOException {
+        JobsWorkstation user = withFiles("images", "local-path", 1, folder);
+        String pod =
+                "{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {nodeName: node2, containers: [{name: main, image: 'lab.test/own:1', imagePullPolicy: Never}]}}";
+        String ctr = "ctr --namespace=k8s.io images ";
+        var _ = lab.cluster().host("node1").shell(ctr + "tag " + VolumeLab.SHELL_IMAGE + " lab.test/own:1");
+        lab.apply("images", pod);
+        user.useJobs("images: true, includeImages: [lab.test/own], ", "");
+
+        assertThat(user.succeeds("backup", "create")).contains("Stored 1 of 1 image");
+        assertThat(user.succeeds("images", "import", "--yes")).contains("Imported 1 image");
+
+        assertThat(lab.awaitReady("images", "own")).isEqualTo("node2");
+        assertNothingIsLeft("images");
+        lab.deleteNamespace("images");
+    }
+
+    @Test
     void eachTransportRestoresAndReusesWhatTheOtherHasStored(@TempDir Path folder) throws IOException {
         JobsWorkstation user = withFiles("both", "local-path", 70, folder);
         String files = lab.exec("both", "files", CHECKSUMS);

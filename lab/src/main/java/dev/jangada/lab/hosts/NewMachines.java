@@ -72,6 +72,11 @@ public final class NewMachines implements AutoCloseable {
         hosts().forEach(host -> host.shell("ctr --namespace k8s.io images import --local " + archive));
     }
 
+    /** Makes a file of {@code lab/parts} available on all hosts, at the path that {@link HostCluster#share} gives it. */
+    public void share(String part) {
+        var _ = launcher.share(part);
+    }
+
     /** Installs a cluster with the defaults of kubeadm on the first host. */
     public void installDefaults() {
         kubeadm.install(Map.of(launcher.nodes().getFirst(), hosts().getFirst()), "");

@@ -275,7 +275,7 @@ final class WorkloadDrillTest {
 
     @Test
     @Order(2)
-    void damagedDataAnEmptyVolumeAndALostImageFailAndNotify() {
+    void damagedDataAnEmptyVolumeAndALostImageFailAndNotify() throws IOException {
         lab.apply(
                 "faults",
                 postgres("local-path") + "---\n"
@@ -345,6 +345,17 @@ final class WorkloadDrillTest {
                 .containsPattern("drill +failing")
                 .containsPattern("faults/gone.pod +failed");
         assertThat(run("backup", "drill", "--workloads=faults/nothing").code()).isEqualTo(2);
+
+        String before = Files.readString(settings);
+        Files.writeString(
+                settings,
+                before.replaceFirst("(?m)^volumes:\\n", "$0  images: true\n  includeImages: [localhost:5000/files]\n"));
+        assertThat(run("backup", "create").out()).contains("Stored 1 of 1 image");
+        run("backup", "drill", "--workloads=faults/gone.pod");
+        assertThat(outcomes(lastDrill()).get("faults/gone.pod"))
+                .contains("image-only-stored")
+                .doesNotContain("failed");
+        Files.writeString(settings, before);
 
         Stream.of("faults", "elsewhere", SHOP).forEach(lab::deleteNamespace);
         lab.apply("kept", """
