@@ -26,6 +26,7 @@ public final class Bench {
             "volumes",
             "pause",
             "move",
+            "images",
             "volumes-scale",
             "volumes-nodes",
             "drill",
@@ -102,6 +103,7 @@ public final class Bench {
             case "startup" -> StartupBench.run(application, scratch);
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
+            case "images" -> ImagesBench.run(or(sizes, 100).getFirst(), jangada, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);
             case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
