@@ -57,24 +57,6 @@ final class ImagesTest {
     private static final String IMAGE_IDS =
             "get pods -n shop -o custom-columns=:metadata.labels.app,:spec.nodeName,:..imageID --no-headers | sort";
 
-    /** Its image has the C library. */
-    private static final String REGISTRY = """
-            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: registry}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-            ---
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: registry}
-            spec:
-              hostNetwork: true
-              nodeSelector: {kubernetes.io/hostname: node1}
-              containers:
-              - name: registry
-                image: %s
-                command: [sh, -c, 'echo "{version: 0.1, storage: {filesystem: {rootdirectory: /data}}, http: {addr: '':5002''}}" >/tmp/c; exec /registry serve /tmp/c']
-                volumeMounts: [{name: data, mountPath: /data}, {name: program, mountPath: /registry}]
-              volumes: [{name: data, persistentVolumeClaim: {claimName: registry}}, {name: program, hostPath: {path: %s}}]
-            """;
-
     private Path folder;
     private Path settings;
     private VolumeLab lab;
@@ -175,28 +157,6 @@ final class ImagesTest {
 
     @Test
     @Order(2)
-    void aDamagedLayerIsReadAgain() throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve("backups/volumes/data"))) {
-            for (Path pack :
-                    files.filter(file -> file.toFile().length() > 1_000_000).toList()) {
-                byte[] bytes = Files.readAllBytes(pack);
-                bytes[bytes.length / 2] ^= 1;
-                Files.delete(pack);
-                Files.write(pack, bytes);
-            }
-        }
-        assertThat(user.run("jangada images export ~/damaged.tar").exit()).isEqualTo(ExitCode.CORRUPT.code());
-        assertThat(user.home().resolve("damaged.tar")).doesNotExist();
-
-        user.run("jangada schedule run");
-        user.run("jangada repository check --read-data");
-        user.must("jangada backup create");
-
-        assertThat(user.must("jangada images export ~/healed.tar")).doesNotContain("damaged", "Not stored");
-    }
-
-    @Test
-    @Order(3)
     void resticRestoresALayoutAndCannotSubstituteOne() throws Exception {
         var restic = ResticCli.on(folder.resolve("backups/volumes").toString(), Workstation.passphrase(user.sheet()));
         restic.must("restore", "latest", "--path=/volumes/_cluster/images", "--target=" + folder.resolve("layout"));
@@ -222,6 +182,28 @@ final class ImagesTest {
         assertThat(user.must("jangada backup create")).containsIgnoringWhitespaces("no run record confirms it");
         assertThat(digests()).isEqualTo(before);
         assertThat(user.must("jangada images list")).doesNotContain("confirms");
+    }
+
+    @Test
+    @Order(3)
+    void aDamagedLayerIsReadAgain() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("backups/volumes/data"))) {
+            for (Path pack :
+                    files.filter(file -> file.toFile().length() > 1_000_000).toList()) {
+                byte[] bytes = Files.readAllBytes(pack);
+                bytes[bytes.length / 2] ^= 1;
+                Files.delete(pack);
+                Files.write(pack, bytes);
+            }
+        }
+        assertThat(user.run("jangada images export ~/damaged.tar").exit()).isEqualTo(ExitCode.CORRUPT.code());
+        assertThat(user.home().resolve("damaged.tar")).doesNotExist();
+
+        user.run("jangada schedule run");
+        user.run("jangada repository check --read-data");
+        user.must("jangada backup create");
+
+        assertThat(user.must("jangada images export ~/healed.tar")).doesNotContain("damaged", "Not stored");
     }
 
     @Test
@@ -310,8 +292,24 @@ final class ImagesTest {
         }
     }
 
+    /** The image of PostgreSQL has the C library that the registry needs. */
     private void startRegistryInCluster() {
-        lab.apply("registry", REGISTRY.formatted(Postgres.IMAGE, lab.cluster().share("docker-registry")));
+        lab.apply("registry", """
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: registry}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: registry}
+            spec:
+              hostNetwork: true
+              nodeSelector: {kubernetes.io/hostname: node1}
+              containers:
+              - name: registry
+                image: %s
+                command: [sh, -c, 'echo "{version: 0.1, storage: {filesystem: {rootdirectory: /data}}, http: {addr: '':5002''}}" >/tmp/c; exec /registry serve /tmp/c']
+                volumeMounts: [{name: data, mountPath: /data}, {name: program, mountPath: /registry}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: registry}}, {name: program, hostPath: {path: %s}}]
+            """.formatted(Postgres.IMAGE, lab.cluster().share("docker-registry")));
         lab.awaitReady("registry", "registry");
     }
 

@@ -14,5 +14,6 @@ enum ImagesCommandMessage implements Message {
     PODS_ALWAYS_PULL,
     PUSH_AND_MAP,
     ASK_IMPORT,
+    IMPORTING,
     IMPORTED,
 }

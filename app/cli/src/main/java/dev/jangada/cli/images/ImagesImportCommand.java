@@ -13,7 +13,6 @@ import dev.jangada.operations.images.WaitingPods.Remedy;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.images.ImageImport;
-import dev.jangada.volumes.images.ImageMessage;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -65,7 +64,8 @@ final class ImagesImportCommand implements Callable<Integer> {
                 ImageImport result = images.importFor(
                         waiting,
                         target,
-                        (image, node) -> terminal.progress(terminal.text(ImageMessage.IMPORTING, image.name(), node)));
+                        (image, node) ->
+                                terminal.progress(terminal.text(ImagesCommandMessage.IMPORTING, image.name(), node)));
                 result.failures().forEach(terminal::warn);
                 terminal.say(ImagesCommandMessage.IMPORTED, result.imported());
                 isWhole &= result.failures().isEmpty();

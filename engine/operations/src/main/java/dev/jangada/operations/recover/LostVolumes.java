@@ -15,7 +15,6 @@ import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.volumes.images.ImageImport;
 import dev.jangada.volumes.images.ImageList;
-import dev.jangada.volumes.images.ImageMessage;
 import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
@@ -149,8 +148,8 @@ final class LostVolumes implements VolumeData {
                         ImageImport.former(list),
                         pvcs.hosts(),
                         storage.transfer(),
-                        (image, node) ->
-                                progress.accept(LocalizedMessage.of(ImageMessage.IMPORTING, image.name(), node))))
+                        (image, node) -> progress.accept(
+                                LocalizedMessage.of(RecoveryMessage.IMAGE_PROGRESS, image.name(), node))))
                 .orElse(new ImageImport(0, List.of()));
         failures.addAll(result.failures());
         return new ImportedImages(

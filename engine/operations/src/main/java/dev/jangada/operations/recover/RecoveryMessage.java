@@ -26,6 +26,7 @@ public enum RecoveryMessage implements Message {
     HOOKS_NOT_RUN,
     VOLUMES_UNCHECKED,
     VOLUME_PROGRESS,
+    IMAGE_PROGRESS,
     LATER_CHANGES,
     MANAGED,
     OWN_PROCEDURE,

@@ -36,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -67,7 +66,11 @@ public final class ImageCapture {
      */
     public record Request(Supplier<ObjectSource> objects, List<String> others, ImageFilter filter) {}
 
-    private record Key(String name, Descriptor root, String platform) {}
+    private record Key(String name, Descriptor root, String platform) {
+        String withDigest() {
+            return ImageName.withDigest(name, root);
+        }
+    }
 
     private final NodeHosts hosts;
     private final Transfer transfer;
@@ -75,8 +78,9 @@ public final class ImageCapture {
     private final Blobs blobs;
     private final ConcurrentSkipListMap<String, ImageUse> wanted = new ConcurrentSkipListMap<>();
     private final Map<Key, Set<String>> found = new ConcurrentHashMap<>();
-    private final SortedMap<String, Containerd> listed = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, Problem> failedNodes = new ConcurrentSkipListMap<>();
+    private final Set<Key> fromRegistries = ConcurrentHashMap.newKeySet();
+    private final Map<String, Containerd> listed = new ConcurrentSkipListMap<>();
+    private final Map<String, Problem> failedNodes = new ConcurrentSkipListMap<>();
     private final Map<String, Problem> failedDownloads = new HashMap<>();
     private final Set<String> beingRead = ConcurrentHashMap.newKeySet();
     private final Queue<Remark> warnings = new ConcurrentLinkedQueue<>();
@@ -169,6 +173,9 @@ public final class ImageCapture {
                 .map(image -> new Key(image.getKey(), image.getValue(), node.platform()))
                 .toList();
         own.forEach(key -> nodesOf(key).add(node.name()));
+        own.stream()
+                .filter(key -> containerd.images().containsKey(key.withDigest()))
+                .forEach(fromRegistries::add);
         read(node.name(), own, beingRead);
     }
 
@@ -188,8 +195,11 @@ public final class ImageCapture {
                 want(image.name(), image.use());
             }
             if (wanted.containsKey(image.name()) && (!silent.isEmpty() || !onNodes.contains(image.name()))) {
-                nodesOf(new Key(image.name(), image.root(), image.platform()))
-                        .addAll(onNodes.contains(image.name()) ? silent : image.nodes());
+                var key = new Key(image.name(), image.root(), image.platform());
+                nodesOf(key).addAll(onNodes.contains(image.name()) ? silent : image.nodes());
+                if (!image.isLocal()) {
+                    fromRegistries.add(key);
+                }
             }
         }
         return found.keySet().stream().filter(key -> !current.contains(key)).toList();
@@ -206,10 +216,7 @@ public final class ImageCapture {
                     .mapToLong(blob -> blob.size().orElse(0))
                     .sum();
             download(
-                    key.name(),
-                    ImageName.repository(key.name()) + "@" + key.root().digest(),
-                    bytes,
-                    node -> node.platform().equals(key.platform()));
+                    key.name(), key.withDigest(), bytes, node -> node.platform().equals(key.platform()));
         }
     }
 
@@ -232,6 +239,7 @@ public final class ImageCapture {
                         containerd(node.name()).withDownload(reference, bytes, root -> {
                             var key = new Key(name, root, node.platform());
                             var _ = nodesOf(key);
+                            fromRegistries.add(key);
                             read(node.name(), List.of(key), new HashSet<>());
                         });
                     } catch (Problem problem) {
@@ -309,6 +317,7 @@ public final class ImageCapture {
                             key.name(),
                             key.root(),
                             key.platform(),
+                            !fromRegistries.contains(key),
                             List.copyOf(nodesOf(key)),
                             files,
                             bytes(files),

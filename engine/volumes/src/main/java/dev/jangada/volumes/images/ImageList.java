@@ -32,7 +32,7 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
     public ImageList {
         images = images.stream()
                 .sorted(Comparator.comparing(StoredImage::name)
-                        .thenComparing(image -> -image.nodes().size())
+                        .thenComparingInt(image -> -image.nodes().size())
                         .thenComparing(image -> image.root().digest())
                         .thenComparing(StoredImage::platform))
                 .toList();
@@ -78,6 +78,7 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
                     .put("mediaType", image.root().mediaType())
                     .put("digest", image.root().digest())
                     .put("platform", image.platform())
+                    .put("local", image.isLocal())
                     .put("bytes", image.bytes())
                     .put("installation", image.use().isForInstallation())
                     .put("mayPull", image.use().mayPull());
@@ -122,6 +123,7 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
                 new Descriptor(
                         json.path("mediaType").asText(), json.path("digest").asText()),
                 json.path("platform").asText(),
+                json.path("local").asBoolean(),
                 texts(json.path("nodes")),
                 texts(json.path("blobs")),
                 json.path("bytes").asLong(),

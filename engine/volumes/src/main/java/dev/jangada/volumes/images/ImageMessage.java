@@ -17,6 +17,5 @@ public enum ImageMessage implements Message {
     BLOB_DIFFERS,
     IMAGES_UNCONFIRMED,
     IMAGE_LIST_UNREADABLE,
-    IMPORTING,
     NOT_IMPORTED,
 }

@@ -38,8 +38,13 @@ public final class ImageName {
     }
 
     /** A full name without its tag or digest. */
-    public static String repository(String name) {
+    private static String repository(String name) {
         return name.replaceFirst("(@.*|:[^:/]*)$", "");
+    }
+
+    /** The name under which Pods find an image by its digest. */
+    static String withDigest(String name, Descriptor root) {
+        return repository(name) + "@" + root.digest();
     }
 
     /** Whether a pattern matches a full name as users write it: with or without its tag, and with or without the prefix of Docker Hub. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
  * @param name see {@link ImageName#of}. Nodes can have different images under one tag
  * @param root its index or manifest
  * @param platform such as {@code linux/amd64}
+ * @param isLocal whether the nodes had it only under its tag, as after a build or an import. With a digest, it would look as if a registry had it
  * @param nodes those that had it; none if it came from its registry
  * @param blobs the names of its files, which begin with that of the root
  * @param bytes their size
@@ -17,6 +18,7 @@ public record StoredImage(
         String name,
         Descriptor root,
         String platform,
+        boolean isLocal,
         List<String> nodes,
         List<String> blobs,
         long bytes,
@@ -27,13 +29,10 @@ public record StoredImage(
         blobs = List.copyOf(blobs);
     }
 
-    /** The name under which Pods find it by its digest. */
-    public String nameWithDigest() {
-        return ImageName.repository(name) + "@" + root.digest();
-    }
-
     /** All names that a node needs for it. */
     List<String> names() {
-        return Stream.of(name, nameWithDigest()).distinct().toList();
+        return isLocal
+                ? List.of(name)
+                : Stream.of(name, ImageName.withDigest(name, root)).distinct().toList();
     }
 }
