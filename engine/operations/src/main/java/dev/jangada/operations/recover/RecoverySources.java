@@ -15,6 +15,7 @@ import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeData;
 import dev.jangada.recovery.volumes.VolumeFindings;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -105,17 +106,17 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
                 .toList();
         RecoveryPlan extended = plan.withVolumes(findings, StepType.withVolumes(plan.steps(), written));
         // Hosts that were not reinstalled lack only the images that their kubelets have deleted.
-        return restores
-                        && StepType.concernsVolumes(extended)
-                        && hasImages(plan.source().get())
-                ? extended.with(StepType.withImages(extended.steps()), List.of(), List.of())
-                : extended;
+        return images(plan.source().get())
+                .filter(_ -> restores && StepType.concernsVolumes(extended))
+                .map(images -> extended.withVolumes(
+                        new VolumeFindings(extended.volumes(), images.summary().bytes(), List.of(), List.of()),
+                        StepType.withImages(extended.steps())))
+                .orElse(extended);
     }
 
-    private synchronized boolean hasImages(String source) {
+    private synchronized Optional<VolumeBackup> images(String source) {
         return Optional.ofNullable(opened.get(source))
-                .flatMap(lost -> lost.pvcs().volumes().find(VolumeName.IMAGES))
-                .isPresent();
+                .flatMap(lost -> lost.pvcs().volumes().find(VolumeName.IMAGES));
     }
 
     private boolean hasVolumeBackups() {
