@@ -6,13 +6,11 @@ import static dev.jangada.hosts.procedure.StepKind.Scope.WORKSTATION;
 import static dev.jangada.hosts.procedure.StepKind.Stage.COMMIT;
 import static dev.jangada.hosts.procedure.StepKind.Stage.PREPARE;
 
-import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.hosts.procedure.LockStep;
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.hosts.procedure.ScriptStep;
 import dev.jangada.hosts.procedure.Step;
 import dev.jangada.hosts.procedure.StepKind;
-import dev.jangada.hosts.procedure.StepKind.Stage;
 import dev.jangada.problem.Message;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import java.util.ArrayList;
