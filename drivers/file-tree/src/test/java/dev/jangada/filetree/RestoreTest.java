@@ -19,8 +19,12 @@ import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.TreeEncoder;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +89,45 @@ final class RestoreTest {
         assertThat(WrittenTree.writtenAfter(written, lab.at(copy), Transfer.DEFAULT)
                         .examples())
                 .containsExactly("same");
+    }
+
+    /** The second restore finds other inodes and change times than the backup has. */
+    @Test
+    void comparesTheContentOfFilesThatLookRight() {
+        String volume = lab.newDirectory("""
+                for name in small bad-small 'odd\\ name'; do echo content >"$name"; done; : >empty
+                head -c 20000000 /dev/urandom >large; cp large bad-large
+                """);
+        String copy = lab.newDirectory(":");
+        Backup backup = lab.backup(volume);
+        var _ = backup.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        lab.sh(copy, """
+                printf X | dd of=bad-small conv=notrunc status=none; printf 12345678 | dd of=bad-large bs=1 seek=19999000 conv=notrunc status=none
+                touch -r '%s/bad-small' bad-small; touch -r '%<s/bad-large' bad-large
+                """.formatted(volume));
+
+        assertThat(backup.restore().toDirectory(lab.at(copy), Existing.REPLACE).writtenFiles())
+                .isEqualTo(2);
+        assertThat(lab.describe(copy)).containsExactlyElementsOf(lab.describe(volume));
+
+        lab.sh(copy, "python3 -c \"import os; os.setxattr('small', 'user.added', b'1')\"");
+        var _ = backup.restore().toDirectory(lab.at(copy), Existing.REPLACE);
+        assertThat(lab.describe(copy)).containsExactlyElementsOf(lab.describe(volume));
+    }
+
+    /** A write through a mapping changes no time, as a disk fault does not. */
+    @Test
+    void writesAFileWhoseTimesHideItsDamage() throws IOException {
+        String volume = lab.newDirectory("head -c 5000 /dev/zero >file");
+        try (FileChannel file =
+                FileChannel.open(Path.of(volume, "file"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            ByteBuffer page = file.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) 1);
+            Backup backup = lab.backup(volume);
+            page.put(0, (byte) 2);
+
+            var _ = backup.restore().toDirectory(lab.at(volume), Existing.REPLACE);
+        }
+        assertThat(Files.readAllBytes(Path.of(volume, "file"))).startsWith(1);
     }
 
     @Test
@@ -159,6 +202,7 @@ final class RestoreTest {
         backup.restore().toDirectory(host.at(volume), Existing.REPLACE);
         assertThat(lab.sh(volume, "cat dir/file file")).isEqualTo("restored\nrestored");
         Runnable swap = () -> lab.sh(volume, "rm -r dir; ln -s " + link + " dir");
+        lab.sh(volume, "echo changed >dir/file");
         host.on("write", 0, 1, swap);
         assertThatThrownBy(() -> backup.restore("dir/file").toDirectory(host.at(volume), Existing.REPLACE))
                 .satisfies(hasProblem(TreeMessage.WRITE_FAILED));

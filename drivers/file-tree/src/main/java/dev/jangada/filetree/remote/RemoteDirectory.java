@@ -12,6 +12,9 @@ import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +34,8 @@ public final class RemoteDirectory {
             "(?<path>[^\0]+)\0(?<mounts>[^\0]*)\0(?<safe>yes|no)\0(?<open>(?:open)?)\0(?<uid>\\d{1,10})\0"
                     + "(?<gid>\\d{1,10})\0(?<identity>\\d+:\\d+)\0(?<type>[^\0]*)\0"
                     + "(?<block>\\d+)\0(?<total>\\d+)\0(?<free>-?\\d+)\0(?<available>-?\\d+)\0(?<seconds>\\d{1,12})\\.(?<nanos>\\d{9})\n");
+    private static final Pattern PLAIN_MODE = Pattern.compile("-[-rwxsStT]{9}\\.?");
+
     private static final Pattern MOUNT_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** File systems that can compress, so that nobody knows in advance what fits. */
@@ -329,7 +334,31 @@ public final class RemoteDirectory {
         return new RemoteFile(script, "", escaped(entry.path()), entry.node().size());
     }
 
-    private static String escaped(TreePath path) {
+    /** Starts to hash the named files. Each that can be read gives its SHA-256, two spaces, its name and a zero. */
+    public RemoteCommand sums(Spool names) {
+        return script.start(names::open, "sums");
+    }
+
+    /** Starts to hash files in parts, as {@code blob_sums} in {@code tree.sh} describes. */
+    public RemoteCommand blobSums(Spool lines) {
+        return script.start(lines::open, "blob-sums");
+    }
+
+    /** How many of the named files are known to have no ACL and no extended attribute, apart from an SELinux label. */
+    public long countPlain(Spool names) {
+        if (!canReadByName()) {
+            return 0;
+        }
+        try (RemoteCommand command = script.start(names::open, "modes")) {
+            return new BufferedReader(new InputStreamReader(command.output(), StandardCharsets.ISO_8859_1))
+                    .lines()
+                    .filter(PLAIN_MODE.asMatchPredicate())
+                    .count();
+        }
+    }
+
+    /** A path in its form for {@code printf %b}, which has no white space. */
+    public static String escaped(TreePath path) {
         var escaped = new StringBuilder();
         for (byte value : path.bytes()) {
             escaped.append("\\0").append(Integer.toOctalString(value & 0xff));

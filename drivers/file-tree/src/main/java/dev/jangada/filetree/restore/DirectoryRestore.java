@@ -43,6 +43,7 @@ final class DirectoryRestore implements AutoCloseable {
     private final DirectoryChanges changes;
     private final ExcludedPaths neverDeleted;
     private final UntouchedFiles untouched;
+    private final RightFiles right;
     private final LostOwners lostOwners = new LostOwners();
     private final Tally tally = new Tally();
     private final HardLinks links = new HardLinks();
@@ -76,11 +77,24 @@ final class DirectoryRestore implements AutoCloseable {
         this.remote = remote;
         this.progress = new ByteProgress(transfer.progress());
         this.scratch = transfer.scratch();
+        this.right = new RightFiles(data, remote, progress, scratch);
         this.wanted = new EntrySpool(transfer.scratch());
     }
 
     RestoredTree run() {
-        join(selection.entries(), this::plan, this::planExtra);
+        try (var listed = new EntrySpool(scratch)) {
+            join(Entries.NONE, (_, _) -> {}, listed::add);
+            if (!untouched.isTrusted() && listed.open().anyMatch(Entry::isFile)) {
+                selection
+                        .entries()
+                        .join(
+                                listed.open(),
+                                (entry, found) -> found.ifPresent(there -> right.consider(entry, there)),
+                                _ -> {});
+                right.compare();
+            }
+            selection.entries().join(listed.open(), this::plan, this::planExtra);
+        }
         long available = remote.availableBytes() + extraBytes + replacedBytes;
         boolean findsAllHoles = neededBytes > available;
         if (findsAllHoles) {
@@ -183,7 +197,9 @@ final class DirectoryRestore implements AutoCloseable {
         }
         // Directories are always written, because changes in them alter their times.
         boolean differs = entry.isDirectory()
-                || found.filter(there -> entry.isSameVersion(there) || untouched.has(entry, there))
+                || found.filter(there -> untouched.isTrusted()
+                                ? entry.isSameVersion(there) || untouched.has(entry, there)
+                                : right.has(entry, there))
                         .isEmpty();
         Optional<HardLinks.First> first = links.first(entry, differs);
         boolean isWritten = differs || first.filter(HardLinks.First::isWritten).isPresent();
@@ -320,5 +336,6 @@ final class DirectoryRestore implements AutoCloseable {
     @Override
     public void close() {
         wanted.close();
+        right.close();
     }
 }

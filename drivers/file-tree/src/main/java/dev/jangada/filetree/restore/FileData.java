@@ -132,7 +132,8 @@ final class FileData {
         }
     }
 
-    private int length(Id id) {
+    /** The length of a blob. */
+    int length(Id id) {
         int known = Pieces.zeroLength(id) > 0 ? Pieces.zeroLength(id) : blobs.plainLength(Blob.data(id));
         // Loading looks for new index files, and reports a blob that is lost.
         return known > 0 ? known : blobs.load(Blob.data(id)).length;

@@ -25,6 +25,11 @@ final class UntouchedFiles {
         advance();
     }
 
+    /** Whether there is an earlier restore, after which times are enough to tell that a file is right. */
+    boolean isTrusted() {
+        return !newestChange.equals(Instant.MIN);
+    }
+
     /** Whether the earlier restore has written exactly the wanted entry, and nothing has touched it since. */
     boolean has(Entry wanted, Entry found) {
         while (current != null && current.path().compareTo(wanted.path()) < 0) {

@@ -96,6 +96,12 @@ decode_name() {
 }
 
 hashes='head -c "$2" -- "$1" | split -b "$3" --filter=sha256sum'
+# Each line has a name in its form for printf, and the lengths of its blobs. An empty line follows the hashes of each file.
+blob_sums='while read -r name lengths; do
+  name=$(printf "%b." "$name")
+  { for length in $lengths; do head -c "$length" | sha256sum; done; } <"${name%.}"
+  echo
+done'
 ranges='while read -r offset length; do
   dd if="$1" bs=1M skip="$offset" count="$length" iflag=skip_bytes,count_bytes,fullblock,nonblock status=none || exit
 done'
@@ -244,6 +250,22 @@ case $action in
     attach_for_names
     decode_name "$1"
     inside sh -c "$ranges" sh "$name"
+    ;;
+  sums)
+    attach ,ro
+    confine
+    inside xargs -0 -r sha256sum --zero -- 2>/dev/null
+    ;;
+  blob-sums)
+    attach ,ro
+    confine
+    inside sh -c "$blob_sums" 2>/dev/null
+    ;;
+  modes)
+    # tar reads no content for /dev/null, and marks the mode of a file that has an ACL or other attributes.
+    attach_for_names
+    inside tar --create --file=/dev/null --verbose --verbose --format=posix --xattrs --xattrs-include='*' --xattrs-exclude=security.selinux \
+      --no-recursion --null --no-unquote --files-from=- 2>/dev/null | sed 's/ .*//'
     ;;
   delete)
     attach_for_writing
