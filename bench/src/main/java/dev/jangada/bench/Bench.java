@@ -24,6 +24,7 @@ public final class Bench {
             "moment",
             "record",
             "volumes",
+            "volume-restore",
             "pause",
             "move",
             "images",
@@ -104,6 +105,7 @@ public final class Bench {
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
             case "images" -> ImagesBench.run(or(sizes, 100).getFirst(), jangada, scratch);
+            case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);
             case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
