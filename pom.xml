@@ -322,7 +322,7 @@
       <dependency>
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
-        <version>2.1.13</version>
+        <version>2.1.19</version>
         <exclusions>
           <!-- The classes of angus-mail in another jar. -->
           <exclusion>
@@ -488,7 +488,6 @@
           <version>2.21.0</version>
           <configuration>
             <allowMajorUpdates>false</allowMajorUpdates>
-            <allowMinorUpdates>false</allowMinorUpdates>
           </configuration>
         </plugin>
       </plugins>

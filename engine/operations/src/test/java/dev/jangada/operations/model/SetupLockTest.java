@@ -11,7 +11,6 @@ import dev.jangada.operations.access.UserPrompt;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.setup.SetupDialog;
-import dev.jangada.operations.setup.SetupDialog.UnknownKey;
 import dev.jangada.operations.setup.SetupPlan;
 import dev.jangada.operations.setup.SetupPlanner;
 import dev.jangada.operations.setup.SetupRequest;
