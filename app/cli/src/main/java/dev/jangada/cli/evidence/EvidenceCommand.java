@@ -6,6 +6,7 @@ import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.evidence.RestoreRates;
 import dev.jangada.cli.access.ClusterNameOption;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
@@ -75,6 +76,7 @@ public final class EvidenceCommand implements Callable<Integer> {
             throw new Problem(ExitCode.USAGE, EvidenceCommandMessage.DRILL_OR_MONTH);
         }
         MonthReport report;
+        Optional<RestoreRates.Estimate> estimate;
         var failures = new LinkedHashMap<EvidenceEntry, List<String>>();
         try (Repository repository = access.open(jangada)) {
             var stored = new BrowseRepository(cluster.applyTo(jangada.globals().cluster()), repository);
@@ -86,6 +88,7 @@ public final class EvidenceCommand implements Callable<Integer> {
             BackupListing listing = stored.list(Optional.of(name));
             listing.damaged().forEach(jangada.terminal()::warn);
             report = listing.month(name, wanted, jangada.globals().settings().schedule()::maxAgeOf, clock);
+            estimate = listing.restoreEstimate(report.until());
             if (output != Format.json) {
                 // Drills have reports of their own.
                 report.events().stream()
@@ -95,9 +98,9 @@ public final class EvidenceCommand implements Callable<Integer> {
         }
 
         switch (output) {
-            case text -> new EvidenceReportText(jangada.terminal(), report, failures, false).print();
-            case markdown -> new EvidenceReportText(jangada.terminal(), report, failures, true).print();
-            case json -> JsonOutput.print(jangada.terminal(), json(report));
+            case text -> new EvidenceReportText(jangada.terminal(), report, failures, false).print(estimate);
+            case markdown -> new EvidenceReportText(jangada.terminal(), report, failures, true).print(estimate);
+            case json -> JsonOutput.print(jangada.terminal(), json(report, estimate));
         }
         return 0;
     }
@@ -130,7 +133,7 @@ public final class EvidenceCommand implements Callable<Integer> {
         }
     }
 
-    private static ObjectNode json(MonthReport report) {
+    private static ObjectNode json(MonthReport report, Optional<RestoreRates.Estimate> estimate) {
         ObjectNode json = Json.object()
                 .put("formatVersion", 1)
                 .put("cluster", report.cluster())
@@ -163,6 +166,7 @@ public final class EvidenceCommand implements Callable<Integer> {
         report.lastVerified().ifPresent(entry -> json.set("lastVerified", EvidenceFormat.json(entry)));
         report.lastRestored().ifPresent(entry -> json.set("lastRestored", EvidenceFormat.json(entry)));
         report.lastRehearsed().ifPresent(entry -> json.set("lastRehearsed", EvidenceFormat.json(entry)));
+        estimate.ifPresent(known -> json.set("restoreEstimate", known.json()));
         return json;
     }
 }

@@ -60,6 +60,7 @@ public enum EvidenceCommandMessage implements Message {
     DRILL_CHECKED,
     DRILL_NOT_CHECKED,
     LAST_PASSED_DRILL,
+    RESTORE_ESTIMATE,
     KIND_COPY,
     KIND_DAMAGE,
     DRILL_EMPTY_SERVERS,

@@ -3,6 +3,7 @@ package dev.jangada.cli.evidence;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.evidence.RestoreRates;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
@@ -33,7 +34,7 @@ final class EvidenceReportText {
         this.markdown = markdown;
     }
 
-    void print() {
+    void print(Optional<RestoreRates.Estimate> estimate) {
         heading(1, terminal.text(EvidenceCommandMessage.TITLE, report.cluster(), report.month()));
         long verified =
                 report.backups().stream().filter(MonthReport.Line::verified).count();
@@ -54,6 +55,7 @@ final class EvidenceReportText {
         fact(
                 isDrill ? EvidenceCommandMessage.LAST_PASSED_DRILL : EvidenceCommandMessage.LAST_REHEARSED,
                 report.lastRehearsed());
+        estimate.ifPresent(known -> fact(EvidenceCommandMessage.RESTORE_ESTIMATE, terminal.text(known.text())));
         heading(2, terminal.text(EvidenceCommandMessage.BACKUPS));
         table(
                 List.of(
@@ -176,6 +178,10 @@ final class EvidenceReportText {
                         EvidenceFormat.took(terminal, found.took()),
                         brief(found.about().id())))
                 .orElseGet(() -> terminal.text(EvidenceCommandMessage.NEVER));
+        fact(name, value);
+    }
+
+    private void fact(EvidenceCommandMessage name, String value) {
         prose((markdown ? "- " : "") + terminal.text(name) + ": " + value);
     }
 

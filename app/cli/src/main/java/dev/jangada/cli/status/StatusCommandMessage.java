@@ -77,6 +77,7 @@ public enum StatusCommandMessage implements Message {
     WAL_TOO_SHORT,
     EXPIRES,
     LAST_VOLUMES,
+    RESTORE_ESTIMATE,
     VOLUMES_FACT,
     LAST_DRILL,
     NEXT_STEP,

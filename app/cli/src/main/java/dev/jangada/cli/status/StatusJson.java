@@ -174,6 +174,7 @@ final class StatusJson {
             backup(json, "lastVerified", backups.verifications().verified());
             backups.restores().restored().ifPresent(entry -> json.set("lastRestored", done(entry)));
             backups.restores().rehearsed().ifPresent(entry -> json.set("lastRehearsed", done(entry)));
+            backups.restoreEstimate().ifPresent(estimate -> json.set("restoreEstimate", estimate.json()));
         }
         return json;
     }

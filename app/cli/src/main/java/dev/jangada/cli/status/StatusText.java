@@ -293,6 +293,8 @@ final class StatusText {
                 .ifPresent(volumes -> row(
                         StatusCommandMessage.LAST_VOLUMES,
                         volumes.newest().map(run -> volumes(run, now)).orElse(none)));
+        backups.restoreEstimate()
+                .ifPresent(estimate -> row(StatusCommandMessage.RESTORE_ESTIMATE, terminal.text(estimate.text())));
     }
 
     private String volumes(VolumeStatus.Run run, Instant now) {

@@ -262,7 +262,10 @@ final class WorkloadDrillTest {
                 .containsExactly("HELO " + address(SHOP, "wiki-0"));
         assertThat(listed).containsExactly(SHOP);
         assertThat(receiver.requests()).noneMatch(request -> request.body().contains("shop/agent"));
-        assertThat(run("status").out()).containsPattern("shop/db.statefulset +passed +20.* 5000");
+        assertThat(run("status").out())
+                .containsPattern("shop/db.statefulset +passed +20.* 5000")
+                .containsPattern("restore of all volumes +about \\d+ min.* estimated from");
+        assertThat(run("backup", "evidence").out()).contains("Restore of all volumes: about");
         assertThat(run("backup", "evidence").out()).containsPattern("shop/wiki.statefulset +passed +20.* 1234");
         try (Stream<Path> files = Files.walk(backups.folder())) {
             assertThat(files.filter(file -> file.toString().matches(".*recovery-sheet.*\\.txt"))

@@ -79,7 +79,8 @@ class NightTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                0);
     }
 
     private static List<Night> nights(List<ListedBackup> backups, List<EvidenceEntry> evidence, int keepDaily) {

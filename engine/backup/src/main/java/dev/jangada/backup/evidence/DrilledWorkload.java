@@ -13,16 +13,24 @@ import java.util.stream.Stream;
  *
  * @param name {@code NAMESPACE/NAME.KIND}
  * @param restore how long it took to get volumes and write the data, if the drill has come to a result with it
+ * @param bytes the size of that data, if it consists of files; otherwise 0
  * @param rows the rows in its databases, if they were counted
  * @param spec a fingerprint of its Pod and its configuration; empty if the drill has none
  * @param hasMissed whether it has not started, although it has with the same spec before
  */
 public record DrilledWorkload(
-        String name, State state, Optional<Duration> restore, OptionalLong rows, String spec, boolean hasMissed) {
+        String name,
+        State state,
+        Optional<Duration> restore,
+        long bytes,
+        OptionalLong rows,
+        String spec,
+        boolean hasMissed) {
 
     private static final String TAG = "workload=";
     private static final Pattern VALUE = Pattern.compile(TAG + "(\\S+);([a-z-]+);(\\d{0,18});(\\d{0,18})(;.*)?");
     private static final String SPEC = "spec=";
+    private static final Pattern BYTES = Pattern.compile("bytes=(\\d{1,18})");
     private static final String MISSED = "missed";
 
     /** The result for a workload. */
@@ -63,7 +71,7 @@ public record DrilledWorkload(
 
     /** A result without a spec. */
     public DrilledWorkload(String name, State state, Optional<Duration> restore, OptionalLong rows) {
-        this(name, state, restore, rows, "", false);
+        this(name, state, restore, 0, rows, "", false);
     }
 
     /** A workload that is no longer drilled. */
@@ -80,7 +88,8 @@ public record DrilledWorkload(
                         restore.map(time -> Long.toString(time.toMillis())).orElse(""),
                         rows.isPresent() ? Long.toString(rows.getAsLong()) : "")
                 + (spec.isEmpty() ? "" : ";" + SPEC + spec)
-                + (hasMissed ? ";" + MISSED : "");
+                + (hasMissed ? ";" + MISSED : "")
+                + (bytes > 0 ? ";bytes=" + bytes : "");
     }
 
     /** Empty for other tags. A state of a later release reads as not checked. */
@@ -96,6 +105,11 @@ public record DrilledWorkload(
                         number(fields.group(3)).stream()
                                 .mapToObj(Duration::ofMillis)
                                 .findFirst(),
+                        further(fields)
+                                .map(BYTES::matcher)
+                                .filter(Matcher::matches)
+                                .mapToLong(field -> Long.parseLong(field.group(1)))
+                                .sum(),
                         number(fields.group(4)),
                         further(fields)
                                 .filter(field -> field.startsWith(SPEC))

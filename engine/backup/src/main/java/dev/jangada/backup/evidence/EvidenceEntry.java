@@ -35,6 +35,7 @@ import java.util.WeakHashMap;
  * @param isOfObjects whether it is a drill that only restored objects
  * @param pinnedUntil the end of a pin that has one
  * @param workloads the workloads that a drill took
+ * @param filledBytes what a restore has written to new volumes in that time; 0 if that is unknown
  */
 public record EvidenceEntry(
         Id id,
@@ -49,10 +50,14 @@ public record EvidenceEntry(
         Optional<Verdict> userCheck,
         boolean isOfObjects,
         Optional<Instant> pinnedUntil,
-        List<DrilledWorkload> workloads) {
+        List<DrilledWorkload> workloads,
+        long filledBytes) {
 
     /** The tag of a drill of objects. */
     static final String OF_OBJECTS = "drill=objects";
+
+    /** The name of {@link #filledBytes} among the numbers of a record, and in its tag. */
+    public static final String FILLED_BYTES = "filledBytes";
 
     private static final String KIND = "evidence";
     private static final String BACKUP = "backup";
@@ -119,7 +124,8 @@ public record EvidenceEntry(
                     Optional.ofNullable(tags.get(PINNED_UNTIL)).map(Instant::parse),
                     snapshot.tags().stream()
                             .flatMap(tag -> DrilledWorkload.ofTag(tag).stream())
-                            .toList()));
+                            .toList(),
+                    Long.parseLong(tags.getOrDefault(FILLED_BYTES, "0"))));
         } catch (DateTimeException | IllegalArgumentException notOurs) {
             // Tags of another program, or of a newer version.
             return Optional.empty();
@@ -157,6 +163,8 @@ public record EvidenceEntry(
             tags.add(ORIGINAL + "=" + about.original());
         }
         about.tree().ifPresent(tree -> tags.add(TREE + "=" + tree));
+        Optional.ofNullable(evidence.numbers().get(FILLED_BYTES))
+                .ifPresent(bytes -> tags.add(FILLED_BYTES + "=" + bytes));
         userCheck.ifPresent(verdict -> tags.add(USER_CHECK + "=" + verdict.word()));
         return tags;
     }

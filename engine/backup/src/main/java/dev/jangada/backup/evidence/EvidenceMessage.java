@@ -3,6 +3,7 @@ package dev.jangada.backup.evidence;
 import dev.jangada.problem.Message;
 
 enum EvidenceMessage implements Message {
+    RESTORE_ESTIMATE,
     BAD_EVIDENCE,
     DRILL_REPORT_LOST,
     WORKLOAD_PASSED,

@@ -7,6 +7,7 @@ import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.RestoreRates;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
@@ -166,5 +167,11 @@ public record BackupStatus(
                                 || !damaged.isEmpty()
                                 || !vanished.isEmpty()),
                 StoredLayers.of(repository, intact, isRecorderExpected, run, CopyState.all(evidence, snapshots)));
+    }
+
+    /** How long a restore of the newest volume backups would take. */
+    public Optional<RestoreRates.Estimate> restoreEstimate() {
+        return volumes.flatMap(VolumeStatus::newest)
+                .flatMap(run -> restores.rates().estimate(run.bytes()));
     }
 }

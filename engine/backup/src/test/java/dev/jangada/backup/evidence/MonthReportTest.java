@@ -66,7 +66,8 @@ class MonthReportTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                List.of()));
+                List.of(),
+                0));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.MonthReport;
+import dev.jangada.backup.evidence.RestoreRates;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
@@ -221,6 +222,17 @@ public final class BackupListing {
                 catalog.auditRecords(Optional.of(cluster)),
                 Optional.of(maxAge),
                 clock.instant());
+    }
+
+    /** How long a restore of all volumes would have taken at a time. */
+    public Optional<RestoreRates.Estimate> restoreEstimate(Instant until) {
+        RestoreRates rates = RestoreRates.of(evidence.entries().stream()
+                .filter(entry -> entry.begun().isBefore(until))
+                .toList());
+        return runs.stream()
+                .filter(run -> run.isFull() && run.time().isBefore(until))
+                .max(VolumeRuns.WRITING_ORDER)
+                .flatMap(run -> rates.estimate(run.bytes()));
     }
 
     Map<Id, Instant> savedAt() {

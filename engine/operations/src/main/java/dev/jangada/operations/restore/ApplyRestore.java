@@ -2,6 +2,7 @@ package dev.jangada.operations.restore;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.concurrent.Interruption;
@@ -198,7 +199,7 @@ public final class ApplyRestore {
                             took,
                             verdict(report, stopped),
                             cluster.tool(),
-                            numbers(report),
+                            numbers(report, begun),
                             remarks(report, stopped, begun)))
                     .lockLeftBehind()
                     .ifPresent(cluster.notices()::warn);
@@ -224,7 +225,7 @@ public final class ApplyRestore {
         return report.complete() ? Evidence.Verdict.OK : Evidence.Verdict.INCOMPLETE;
     }
 
-    private static Map<String, Long> numbers(RestoreReport report) {
+    private static Map<String, Long> numbers(RestoreReport report, Instant begun) {
         Map<String, Long> numbers = Stream.of(Outcome.values())
                 .filter(outcome -> outcome != Outcome.FAILED)
                 .collect(Collectors.toMap(outcome -> outcome.code(), report::count));
@@ -234,6 +235,12 @@ public final class ApplyRestore {
         if (data.volumes() > 0) {
             numbers.put("volumes", (long) data.volumes());
             numbers.put("volumeBytes", data.bytes());
+            // An overwrite skips the files that are right, and a resumed restore what it has written before.
+            if (report.complete()
+                    && !report.plan().header().overwritesData()
+                    && report.began().filter(first -> first.isBefore(begun)).isEmpty()) {
+                numbers.put(EvidenceEntry.FILLED_BYTES, data.bytes());
+            }
         }
         return numbers;
     }

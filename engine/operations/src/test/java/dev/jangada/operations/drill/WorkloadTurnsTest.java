@@ -111,6 +111,7 @@ class WorkloadTurnsTest {
                         ALL.get(1),
                         state,
                         Optional.of(Duration.ZERO),
+                        5_000_000_000L,
                         OptionalLong.empty(),
                         "0a1b",
                         state == State.RESTORED);

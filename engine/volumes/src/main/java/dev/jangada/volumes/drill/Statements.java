@@ -41,6 +41,7 @@ final class Statements {
     private Reach reach = Reach.NOWHERE;
     private OptionalLong rows = OptionalLong.empty();
     private Optional<Duration> restore = Optional.empty();
+    private long restoredBytes;
     private Optional<Problem> whyNotStarted = Optional.empty();
     private Optional<Problem> whyNotAlone = Optional.empty();
     private boolean hasGap;
@@ -137,18 +138,24 @@ final class Statements {
      * @param isAlone whether a server ran without the rest of its Pod
      */
     void started(WorkloadMessage how, long bytes, Duration took, boolean isAlone) {
-        passed(LocalizedMessage.of(how, new ByteSize.Argument(bytes), took, isAlone ? 1 : 0), took);
+        passed(
+                LocalizedMessage.of(how, new ByteSize.Argument(bytes), took, isAlone ? 1 : 0),
+                how == WorkloadMessage.FILES_STARTED ? bytes : 0,
+                took);
         reach = Reach.STARTED;
     }
 
     /** The files are restored and verified, but nothing has started with them. */
     void restored(long bytes, Duration took) {
-        passed(LocalizedMessage.of(WorkloadMessage.FILES_RESTORED, new ByteSize.Argument(bytes), took), took);
+        passed(LocalizedMessage.of(WorkloadMessage.FILES_RESTORED, new ByteSize.Argument(bytes), took), bytes, took);
         reach = Reach.RESTORED;
     }
 
-    private void passed(LocalizedMessage how, Duration took) {
-        restore = restore.or(() -> Optional.of(took.truncatedTo(ChronoUnit.MILLIS)));
+    private void passed(LocalizedMessage how, long bytes, Duration took) {
+        if (restore.isEmpty()) {
+            restore = Optional.of(took.truncatedTo(ChronoUnit.MILLIS));
+            restoredBytes = bytes;
+        }
         details.addFirst(how);
         all.add(new Statement(DrillRecord.State.PASSED, how.message(), List.copyOf(details)));
         details.clear();
@@ -205,7 +212,7 @@ final class Statements {
                 .ifPresent(why -> notChecked(WorkloadMessage.NOT_STARTED_ALONE, why.localized()));
         whyNotStarted.ifPresent(why -> all.add(notStarted(why, verdict)));
         return new WorkloadDrill.Result(
-                new DrilledWorkload(workload, verdict.state(), restore, rows, spec, verdict.isMiss()),
+                new DrilledWorkload(workload, verdict.state(), restore, restoredBytes, rows, spec, verdict.isMiss()),
                 all.stream().map(statement -> check(statement, verdict.state())).toList(),
                 isOutOfTime);
     }
