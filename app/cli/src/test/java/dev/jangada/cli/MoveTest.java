@@ -305,6 +305,22 @@ final class MoveTest {
     }
 
     @Test
+    void aPvcWithoutAVolumeIsNamed() {
+        source.apply("unbound", """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: later}
+                spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+                """);
+
+        CommandResult plan =
+                user.run("jangada move -n unbound --cluster old --map storage-class:local-path=fast --dry-run");
+
+        assertThat((plan.stdout() + plan.stderr()).replaceAll("\\s+", " "))
+                .contains("unbound/later has no volume yet, so it keeps the class local-path");
+    }
+
+    @Test
     void aCopyIsRefreshedWithItsData() throws Exception {
         Shop original = install("origin", 2);
         var copy = new Shop(source, "staging", folder);

@@ -21,6 +21,7 @@ public enum MoveMessage implements Message {
     MOVE_STOPPED_ALREADY,
     MOVE_NO_VOLUME,
     MOVE_TEMPLATES_STAY,
+    MOVE_PVC_NOT_BOUND,
     MOVE_NOT_READ,
     MOVE_NOT_SELECTED,
     MOVE_PVC_EXCLUDED,

@@ -78,6 +78,9 @@ final class MovePlanner {
                         .distinct()
                         .forEach(name -> warnings.add(LocalizedMessage.of(MoveMessage.MOVE_TEMPLATES_STAY, name)));
             }
+            if (sides.isOneCluster()) {
+                warnOfUnbound(application);
+            }
             var analyzer = new OverwritePlanner(source, sides.key());
             return new MovePlan(
                     volumes,
@@ -156,6 +159,17 @@ final class MovePlanner {
             }
         }
         return volumes;
+    }
+
+    private void warnOfUnbound(Application application) {
+        for (KubeObject pvc : application.pvcs()) {
+            String storageClass = pvc.tree().at("/spec/storageClassName").asText("");
+            if (application.volumeOf(pvc).isEmpty()
+                    && request.mappings().of(MappingType.STORAGE_CLASS).containsKey(storageClass)) {
+                warnings.add(LocalizedMessage.of(
+                        MoveMessage.MOVE_PVC_NOT_BOUND, pvc.key().path(), storageClass));
+            }
+        }
     }
 
     private static Optional<LocalizedMessage> reason(List<VolumeRun.Missing> missing, VolumeName name) {
