@@ -444,10 +444,14 @@ public record SourceVolumes(
         if (!history.isEmpty() && missing().contains(VolumeName.IMAGES)) {
             warn.accept(missing(VolumeName.IMAGES));
         }
-        // Those of the backup before a moment suit it best, even if they were read after it.
-        AsOf wanted = base.<AsOf>map(AsOf.OfBackup::new).orElse(asOf);
+        // Those of the backup before a moment suit it too, even if they were read after it.
+        AsOf ofBase = base.<AsOf>map(AsOf.OfBackup::new).orElse(asOf);
         return StoredImages.newest(
-                store, history.stream().filter(wanted::admits).toList(), warn);
+                store,
+                history.stream()
+                        .filter(images -> ofBase.admits(images) || asOf.admits(images))
+                        .toList(),
+                warn);
     }
 
     /** The dumps. A built-in one counts only with the files for which it makes up, because later files are newer. */

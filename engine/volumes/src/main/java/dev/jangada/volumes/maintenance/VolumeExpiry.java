@@ -221,6 +221,23 @@ record VolumeExpiry(
         return entries;
     }
 
+    /** A killed run leaves images that no record confirms. Where those are kept, a restore takes the confirmed ones before them. */
+    List<Entry> confirmedImages(KeepList others) {
+        var entries = new ArrayList<Entry>();
+        Optional<VolumeBackup> confirmed = Optional.empty();
+        for (VolumeBackup images : volumes.stream()
+                .filter(volume -> volume.name().equals(VolumeName.IMAGES))
+                .toList()) {
+            String id = images.id().toString();
+            if (runs.stream().anyMatch(run -> run.confirms(images))) {
+                confirmed = Optional.of(images);
+            } else if (others.keeps(id)) {
+                confirmed.ifPresent(earlier -> entries.add(entry(earlier, Volume.RESTORED, others.refusesById(id))));
+            }
+        }
+        return entries;
+    }
+
     /** Some backups of each volume, oldest first, without undo copies. */
     private Collection<List<VolumeBackup>> histories(Predicate<VolumeBackup> filter) {
         return volumes.stream()

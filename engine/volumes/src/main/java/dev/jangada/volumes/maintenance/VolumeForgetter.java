@@ -73,7 +73,8 @@ public record VolumeForgetter(
         List<KeepList.Entry> forNext = history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes().stream()
                 .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.FOR_NEXT_BACKUP, false))
                 .toList();
-        return expiry().keepList(policy, staying).with(restored()).with(forNext);
+        KeepList list = expiry().keepList(policy, staying).with(restored()).with(forNext);
+        return list.with(expiry().confirmedImages(list));
     }
 
     private List<KeepList.Entry> restored() {

@@ -261,7 +261,7 @@ public final class VolumeRuns {
 
         /** Whether this run has stored exactly these images. */
         public boolean confirms(VolumeBackup images) {
-            return tags.contains(Tags.tag(IMAGES_KEY, images.tree())) && origin.equals(images.origin());
+            return origin.equals(images.origin()) && tags.contains(Tags.tag(IMAGES_KEY, images.tree()));
         }
 
         /** Whether it only records that holds were accepted. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.KeepReason.Volume;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
@@ -153,6 +154,37 @@ class VolumeExpiryTest {
                         + Duration.between(DAY_ZERO, volume.time()).toDays())
                 .sorted()
                 .toList();
+    }
+
+    @Test
+    void unconfirmedImagesKeepTheConfirmedOnesBeforeThem() {
+        for (int day = 0; day < 4; day++) {
+            var summary = new VolumeSummary(
+                    VolumeName.IMAGES, VolumeMethod.IMAGES, Consistency.UNCHANGED, false, day(day), day(day), 1, 1);
+            volumes.add(new VolumeBackup(
+                    id("images" + day), id("images" + day), id("tree"), origin(day), summary, 0, 0, List.of()));
+            if (day < 2) {
+                runs.put(
+                        new VolumeRuns.Entry(
+                                id("run " + day),
+                                id("tree"),
+                                origin(day),
+                                day(day),
+                                1,
+                                0,
+                                0,
+                                false,
+                                false,
+                                List.of("jangada-images=" + id("tree"))),
+                        Optional.empty());
+            }
+        }
+
+        KeepList last = expiry(4).keepList(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1), List.of());
+
+        assertThat(last.ids()).containsExactly(id("images3").toString());
+        assertThat(expiry(4).confirmedImages(last))
+                .containsExactly(new KeepList.Entry(id("images1").toString(), KeepReason.Volume.RESTORED, true));
     }
 
     @Test
