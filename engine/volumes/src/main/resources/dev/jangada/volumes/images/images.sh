@@ -17,13 +17,14 @@ export CONTAINERD_ADDRESS
 client() {
   # A Job has its own programs in the place of the node's.
   if [ "$(readlink /proc/self/ns/mnt)" = "$(readlink /proc/1/ns/mnt)" ]; then
-    ctr --namespace "$@"
+    ${in_place:-} ctr --namespace "$@"
   else
-    nsenter --target=1 --mount -- ctr --namespace "$@"
+    ${in_place:-} nsenter --target=1 --mount -- ctr --namespace "$@"
   fi
 }
 
 release() {
+  for lease in $(client jangada leases list --quiet); do client jangada leases remove --sync "$lease" >/dev/null; done
   for name in $(client jangada images list --quiet); do client jangada images remove --sync "$name" >/dev/null; done
 }
 
@@ -48,7 +49,19 @@ case $1 in
     done
     ;;
   fetch)
-    client jangada content fetch --hosts-dir "$hosts" "$2" >/dev/null
+    in_place='exec' client jangada content fetch --hosts-dir "$hosts" "$2" >/dev/null &
+    download=$! seconds=0 before=''
+    trap 'kill "$download"; wait; release; exit 1' HUP PIPE TERM
+    while kill -0 "$download" 2>/dev/null; do
+      sleep 1
+      # This ends the download if nobody waits for it any more.
+      echo || kill $$
+      [ $((seconds += 1)) -ge 60 ] || continue
+      now=$(client jangada content list --quiet; client jangada content active | awk '{print $1, $2}')
+      [ "$now" != "$before" ] || { echo "timeout: the registry has sent nothing for a minute" >&2; kill $$; }
+      seconds=0 before=$now
+    done
+    wait "$download"
     client jangada images list "name==\"$2\""
     ;;
   release) release ;;
