@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.repository.ResticCli;
 import dev.jangada.files.Directories;
 import dev.jangada.kube.model.Json;
+import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Parts;
@@ -208,8 +209,45 @@ final class ImagesTest {
 
     @Test
     @Order(4)
-    void aRestoreWithoutTheRegistryLeadsToTheStoredImages() throws IOException {
+    void imagesReturnAfterAMistakeInTheSettings() throws IOException {
+        Map<String, String> before = digests();
+        String right = Files.readString(settings);
+        Files.writeString(settings, right.replace("  images: true\n", "  images: true\n  includeImages: [hub/*]\n"));
+        assertThat(user.must("jangada backup create"))
+                .containsIgnoringWhitespaces("No image in the cluster matches hub/*");
+        assertThat(user.run("jangada status --timeout 120s").stdout()).containsPattern("images +failing");
+
+        // No node has the image of the CronJob.
         hub.wipe();
+        Files.writeString(settings, right);
+        assertThat(user.must("jangada backup create")).doesNotContain("not stored");
+        assertThat(digests()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(5)
+    void aDownloadEndsWithItsBackup() throws Exception {
+        SystemdHost node = lab.cluster().host("node1");
+        String downloads = "pgrep -fc '^ctr .*content fetch' || true";
+        lab.apply("stuck", deployment("stuck", "nowhere", "hub.test/stuck:1", "IfNotPresent"));
+        var _ = node.shell("pkill -STOP -f 'serve /etc/[h]ub.test'");
+        try (ChildJvm backup = user.start("jangada backup create")) {
+            backup.await(() -> !node.shell(downloads).strip().equals("0"), PATIENCE);
+        } finally {
+            Wait.until(
+                    Duration.ofSeconds(20),
+                    () -> node.shell(downloads).strip().equals("0"),
+                    () -> new LabException("The download goes on"));
+            var _ = node.shell("pkill -CONT -f 'serve /etc/[h]ub.test'");
+        }
+        lab.deleteNamespace("stuck");
+        user.must("jangada backup create");
+        assertThat(node.shell("ctr --namespace=jangada leases list --quiet")).isBlank();
+    }
+
+    @Test
+    @Order(6)
+    void aRestoreWithoutTheRegistryLeadsToTheStoredImages() throws IOException {
         secret.wipe();
         lab.deleteNamespace("shop");
         lab.cluster()
@@ -244,7 +282,7 @@ final class ImagesTest {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void theSheetAloneRecoversTheClusterOnHostsWithoutAnyImage() throws IOException {
         user.must("jangada backup create");
         String sheet = user.sheet();

@@ -8,6 +8,8 @@ enum ImagesCommandMessage implements Message {
     IMAGES_TOTAL,
     IMAGES_MISSING,
     IMAGES_EXPORTED,
+    NOTHING_EXPORTED,
+    TAG_IS_SHARED,
     NO_POD_WAITS,
     PODS_GET_IMAGES,
     PODS_WITHOUT_IMAGES,

@@ -45,6 +45,7 @@ final class ImagesExportCommand implements Callable<Integer> {
             ImageList list = images.list(patterns);
             if (list.images().isEmpty()) {
                 ImagesListCommand.printGaps(terminal, list);
+                terminal.say(ImagesCommandMessage.NOTHING_EXPORTED);
                 return ExitCode.FAILED.code();
             }
             try (Progress progress = Progress.start(terminal)) {
@@ -56,6 +57,7 @@ final class ImagesExportCommand implements Callable<Integer> {
                     list.images().size(),
                     file,
                     terminal.size(images.bytes(list)));
+            list.sharedNames().forEach(name -> terminal.note(ImagesCommandMessage.TAG_IS_SHARED, name));
             ImagesListCommand.printGaps(terminal, list);
             return (list.gaps().isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
         }

@@ -85,8 +85,11 @@ final class ImagesImportCommand implements Callable<Integer> {
             terminal.say(ImagesCommandMessage.PUSH_AND_MAP);
             Stream.of(
                             source.exportCommand(jangada, name),
-                            CommandLine.of(
-                                    List.of("skopeo", "copy", "oci-archive:images.tar:" + name, "docker://" + pushed)),
+                            CommandLine.of(List.of(
+                                    "skopeo",
+                                    "copy",
+                                    "docker-archive:images.tar:" + (name.contains("@") ? "@0" : name),
+                                    "docker://" + pushed)),
                             target.hints()
                                     .command(
                                             "jangada",

@@ -66,7 +66,7 @@ final class ImagesListCommand implements Callable<Integer> {
         table.row(List.of(terminal.text(ImagesCommandMessage.IMAGE_COLUMNS).split(",", -1)));
         for (StoredImage image : list.images()) {
             table.row(List.of(
-                    Terminal.printable(image.name().replaceFirst("@.*", "@")),
+                    Terminal.printable(image.name().replaceFirst("@.*", "@DIGEST")),
                     image.root().file().substring(0, DIGEST_DIGITS),
                     Terminal.printable(image.platform()),
                     Integer.toString(image.nodes().size()),

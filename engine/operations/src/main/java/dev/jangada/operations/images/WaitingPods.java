@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.storage.ImagePulls;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.volumes.images.ImageImport;
 import dev.jangada.volumes.images.ImageList;
 import dev.jangada.volumes.images.StoredImage;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The containers of a running cluster that cannot pull their images, and what a backup can do for them. */
 public record WaitingPods(List<Container> containers) {
@@ -40,11 +43,13 @@ public record WaitingPods(List<Container> containers) {
     static WaitingPods find(VolumeApi api, List<String> namespaces, ImageList list) {
         var nodes = new ConcurrentHashMap<String, Node>();
         api.list(VolumeApi.NODE, Selection.ALL, node -> nodes.put(VolumeApi.name(node), Node.of(node)));
+        var hasPods = new AtomicBoolean();
         var found = new ConcurrentLinkedQueue<Container>();
         api.list(
                 VolumeApi.POD,
                 Selection.ALL.withNamespaces(namespaces.stream().map(Glob::of).toList(), List.of()),
                 pod -> {
+                    hasPods.set(true);
                     Node node = nodes.get(Pods.node(pod));
                     if (node == null || ImagePulls.failing(pod).isEmpty()) {
                         return;
@@ -70,6 +75,9 @@ public record WaitingPods(List<Container> containers) {
                         }
                     }
                 });
+        if (!hasPods.get() && !namespaces.isEmpty()) {
+            throw new Problem(ExitCode.USAGE, ImagesMessage.NO_PODS_IN_NAMESPACES, String.join(", ", namespaces));
+        }
         return new WaitingPods(found.stream()
                 .distinct()
                 .sorted(Comparator.comparing(Container::pod).thenComparing(Container::image))

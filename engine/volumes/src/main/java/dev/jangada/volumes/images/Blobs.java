@@ -50,10 +50,13 @@ final class Blobs {
     Blobs(SnapshotWriter writer, Optional<StoredImages> previous) {
         this.writer = writer;
         this.previous = previous;
-        previous.stream()
-                .flatMap(images -> images.files().values().stream())
+        previous.ifPresent(this::takeOver);
+    }
+
+    void takeOver(StoredImages earlier) {
+        earlier.files().values().stream()
                 .filter(file -> file.content().stream().map(Blob::data).allMatch(writer::hasBlob))
-                .forEach(file -> files.put(file.name(), file));
+                .forEach(file -> files.putIfAbsent(file.name(), file));
     }
 
     Node get(String file) {

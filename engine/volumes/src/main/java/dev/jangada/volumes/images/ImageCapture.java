@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -57,6 +58,11 @@ public final class ImageCapture {
     private static final int MAX_FAILURES_OF_NODE = 3;
 
     private static final int MAX_NAMES_IN_WARNING = 5;
+    private static final int MAX_EARLIER_BACKUPS = 50;
+    /** Each image of a registry that hangs would cost up to two minutes. */
+    private static final int MAX_TIMEOUTS_OF_REGISTRY = 2;
+
+    private static final Pattern TIMEOUT = Pattern.compile("(?i)timeout|timed out|deadline exceeded");
 
     /**
      * What to store.
@@ -78,6 +84,7 @@ public final class ImageCapture {
     private final Blobs blobs;
     private final ConcurrentSkipListMap<String, ImageUse> wanted = new ConcurrentSkipListMap<>();
     private final Map<Key, Set<String>> found = new ConcurrentHashMap<>();
+    private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final Set<Key> fromRegistries = ConcurrentHashMap.newKeySet();
     private final Map<String, Containerd> listed = new ConcurrentSkipListMap<>();
     private final Map<String, Problem> failedNodes = new ConcurrentSkipListMap<>();
@@ -109,14 +116,12 @@ public final class ImageCapture {
             Transfer transfer) {
         Instant started = store.clock().instant();
         var doubts = new ArrayList<Remark>();
+        List<VolumeBackup> history = catalog.history(VolumeName.IMAGES).stream()
+                .sorted(VolumeBackup.WRITING_ORDER)
+                .toList();
         Optional<StoredImages> previous;
         try {
-            previous = StoredImages.newest(
-                    store,
-                    catalog.history(VolumeName.IMAGES).stream()
-                            .sorted(VolumeBackup.WRITING_ORDER)
-                            .toList(),
-                    problem -> doubts.add(Remark.of(problem)));
+            previous = StoredImages.newest(store, history, problem -> doubts.add(Remark.of(problem)));
         } catch (Problem damaged) {
             if (damaged.exitCode() != ExitCode.CORRUPT) {
                 throw damaged;
@@ -139,10 +144,14 @@ public final class ImageCapture {
         capture.fillGaps(capture.incomplete());
         capture.fillGaps(capture.keep(before));
         capture.downloadUnknown();
+        if (capture.hasGaps()) {
+            var _ = StoredImages.each(store, history).limit(MAX_EARLIER_BACKUPS).allMatch(capture::hasGapsAfterTaking);
+        }
         return capture.finish(writer, started, store.clock());
     }
 
     private void want(String name, ImageUse use) {
+        used.add(name);
         if (filter.test(name)) {
             wanted.merge(name, use, ImageUse::and);
         }
@@ -228,7 +237,31 @@ public final class ImageCapture {
                 .forEach(name -> download(name, name, 0, _ -> true));
     }
 
+    private boolean hasGaps() {
+        return !list().gaps().isEmpty();
+    }
+
+    /** After a rollback, or a mistake in the settings, only an older backup may have an image. */
+    private boolean hasGapsAfterTaking(StoredImages earlier) {
+        ImageList missed = earlier.list().only(list().gaps()::containsKey);
+        if (!missed.images().isEmpty()) {
+            blobs.takeOver(earlier);
+            var _ = keep(missed);
+        }
+        return hasGaps();
+    }
+
     private void download(String name, String reference, long bytes, Predicate<Node> suits) {
+        String registry = name.substring(0, name.indexOf('/') + 1);
+        List<Problem> timeouts = failedDownloads.entrySet().stream()
+                .filter(failed -> failed.getKey().startsWith(registry))
+                .map(Map.Entry::getValue)
+                .filter(failure -> TIMEOUT.matcher(Remark.of(failure).english()).find())
+                .toList();
+        if (timeouts.size() >= MAX_TIMEOUTS_OF_REGISTRY) {
+            failedDownloads.put(name, timeouts.getFirst());
+            return;
+        }
         hosts.all().stream()
                 .filter(node -> use(name).mayPull() && listed.containsKey(node.name()) && suits.test(node))
                 // A node that has the image is known to reach its registry.
@@ -351,6 +384,10 @@ public final class ImageCapture {
     }
 
     private VolumeRun.Stored finish(VolumeWriter writer, Instant started, Clock clock) {
+        // An interruption can look like a failed download, and would leave a snapshot without a run record.
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("interrupted while storing images");
+        }
         ImageList list = list();
         Set<String> files =
                 list.images().stream().flatMap(image -> image.blobs().stream()).collect(Collectors.toSet());
@@ -373,6 +410,11 @@ public final class ImageCapture {
                             .collect(Collectors.joining(
                                     ", ", "", list.gaps().size() > MAX_NAMES_IN_WARNING ? ", …" : "")),
                     list.gaps().firstEntry().getValue().localized())));
+        }
+        List<String> unmatched = filter.matchingNone(used);
+        if (!unmatched.isEmpty()) {
+            remarks.add(
+                    Remark.of(LocalizedMessage.of(ImageMessage.PATTERNS_MATCH_NO_IMAGE, String.join(", ", unmatched))));
         }
         remarks.addAll(warnings);
         var summary = new VolumeSummary(

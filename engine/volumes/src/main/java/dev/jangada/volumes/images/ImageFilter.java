@@ -2,6 +2,7 @@ package dev.jangada.volumes.images;
 
 import dev.jangada.kube.model.Glob;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -15,6 +16,14 @@ public record ImageFilter(List<Glob> included, List<Glob> excluded) implements P
         return new ImageFilter(
                 included.stream().map(Glob::of).toList(),
                 excluded.stream().map(Glob::of).toList());
+    }
+
+    /** The included patterns that match none of some names. */
+    List<String> matchingNone(Set<String> names) {
+        return included.stream()
+                .filter(pattern -> names.stream().noneMatch(name -> ImageName.matches(List.of(pattern), name)))
+                .map(Glob::toString)
+                .toList();
     }
 
     /** @param name see {@link ImageName#of} */

@@ -10,6 +10,7 @@ import dev.jangada.problem.Remark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,6 +59,16 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
         some.keySet().removeIf(names.negate());
         return new ImageList(
                 images.stream().filter(image -> names.test(image.name())).toList(), some);
+    }
+
+    /** The tags under which nodes had different images or platforms. */
+    public List<String> sharedNames() {
+        var seen = new HashSet<String>();
+        return images.stream()
+                .map(StoredImage::name)
+                .filter(name -> !seen.add(name))
+                .distinct()
+                .toList();
     }
 
     /** The workloads that no import can start, because they ask their registry every time. */

@@ -5,6 +5,7 @@ import dev.jangada.problem.Message;
 /** The messages about container images. */
 public enum ImageMessage implements Message {
     IMAGES_NOT_STORED,
+    PATTERNS_MATCH_NO_IMAGE,
     ON_NO_NODE,
     LAYERS_MISSING,
     NODES_NOT_READ,

@@ -1,8 +1,12 @@
 package dev.jangada.volumes.images;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.tar.TarWriter;
+import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Node;
@@ -15,10 +19,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -56,15 +62,35 @@ public final class StoredImages {
             return Optional.empty();
         }
         VolumeBackup last = candidates.getLast();
-        List<VolumeRuns.Entry> runs = store.runs().withVanished(last.origin().cluster());
-        Optional<VolumeBackup> confirmed = candidates.reversed().stream()
-                .filter(backup -> runs.stream().anyMatch(run -> run.confirms(backup)))
-                .findFirst();
+        Optional<VolumeBackup> confirmed = confirmed(store, candidates).findFirst();
         if (!confirmed.equals(Optional.of(last))) {
             warn.accept(new Problem(
                     ExitCode.DONE, ImageMessage.IMAGES_UNCONFIRMED, last.id().brief(), last.time()));
         }
         return confirmed.map(backup -> new StoredImages(backup, store.content(backup)));
+    }
+
+    /** Opens the confirmed ones one by one, from the last to the first. Those that cannot be read are skipped. */
+    static Stream<StoredImages> each(VolumeStore store, List<VolumeBackup> candidates) {
+        return confirmed(store, candidates).flatMap(backup -> {
+            try {
+                return Stream.of(new StoredImages(backup, store.content(backup)));
+            } catch (Problem problem) {
+                if (problem.exitCode() != ExitCode.CORRUPT) {
+                    throw problem;
+                }
+                return Stream.empty();
+            }
+        });
+    }
+
+    private static Stream<VolumeBackup> confirmed(VolumeStore store, List<VolumeBackup> candidates) {
+        if (candidates.isEmpty()) {
+            return Stream.empty();
+        }
+        List<VolumeRuns.Entry> runs =
+                store.runs().withVanished(candidates.getLast().origin().cluster());
+        return candidates.reversed().stream().filter(backup -> runs.stream().anyMatch(run -> run.confirms(backup)));
     }
 
     public VolumeBackup backup() {
@@ -112,7 +138,7 @@ public final class StoredImages {
     }
 
     /**
-     * Writes some images as a tar archive of an OCI layout.
+     * Writes some images as a tar archive of an OCI layout, which is also a Docker archive.
      *
      * @param isNamed the names that the archive may have
      * @param progress is told the size of each blob that is written
@@ -121,8 +147,9 @@ public final class StoredImages {
     public void archive(List<StoredImage> images, Predicate<String> isNamed, OutputStream out, LongConsumer progress)
             throws IOException {
         var tar = new TarWriter(out);
-        for (Map.Entry<String, byte[]> document :
-                Layout.documents(images, isNamed, this::blob).entrySet()) {
+        SortedMap<String, byte[]> documents = Layout.documents(images, isNamed, this::blob);
+        documents.put("manifest.json", dockerManifest(images, isNamed));
+        for (Map.Entry<String, byte[]> document : documents.entrySet()) {
             add(tar, document.getKey(), document.getValue().length, stream -> stream.write(document.getValue()));
         }
         Optional<RepositoryLock> lock = content.repository().lockForReading();
@@ -139,6 +166,39 @@ public final class StoredImages {
             lock.ifPresent(RepositoryLock::close);
         }
         tar.finish();
+    }
+
+    /** As {@code docker save} writes it. Older tools find an image with Docker's media types only there. */
+    private byte[] dockerManifest(List<StoredImage> images, Predicate<String> isNamed) throws IOException {
+        ArrayNode all = Json.mapper().createArrayNode();
+        var taken = new HashSet<String>();
+        for (StoredImage image : images) {
+            JsonNode manifest = manifest(image);
+            ObjectNode entry = all.addObject().put("Config", path(manifest.path("config")));
+            Stream.of(image.name())
+                    .filter(name -> !name.contains("@"))
+                    .filter(isNamed.and(taken::add))
+                    .forEach(entry.putArray("RepoTags")::add);
+            manifest.path("layers").valueStream().map(StoredImages::path).forEach(entry.putArray("Layers")::add);
+        }
+        return Json.bytes(all);
+    }
+
+    /** The blobs of an image begin with its indexes, which its manifest follows. */
+    private JsonNode manifest(StoredImage image) throws IOException {
+        for (String file : image.blobs()) {
+            try (InputStream document = read(blob(file))) {
+                JsonNode json = Json.mapper().readTree(document);
+                if (json.path("manifests").isEmpty()) {
+                    return json;
+                }
+            }
+        }
+        throw new Problem(ExitCode.CORRUPT, ImageMessage.IMAGE_LIST_UNREADABLE);
+    }
+
+    private static String path(JsonNode descriptor) {
+        return "blobs/" + descriptor.path("digest").asText().replace(':', '/');
     }
 
     private static void add(TarWriter tar, String path, long size, TarWriter.Content data) throws IOException {

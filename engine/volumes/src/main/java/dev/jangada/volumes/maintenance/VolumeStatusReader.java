@@ -126,7 +126,9 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 stored.summary().files(),
                 stored.images().orElseThrow().wanted(),
                 stored.warnings().stream()
-                        .filter(warning -> warning.code().equals(ImageMessage.IMAGES_NOT_STORED.code()))
+                        .filter(warning -> warning.code().equals(ImageMessage.IMAGES_NOT_STORED.code())
+                                || (stored.summary().files() == 0
+                                        && warning.code().equals(ImageMessage.PATTERNS_MATCH_NO_IMAGE.code())))
                         .findFirst()
                         .map(Remark::localized));
     }
