@@ -243,7 +243,7 @@ public final class ImageCapture {
 
     /** After a rollback, or a mistake in the settings, only an older backup may have an image. */
     private boolean hasGapsAfterTaking(StoredImages earlier) {
-        ImageList missed = earlier.list().only(list().gaps()::containsKey);
+        ImageList missed = earlier.list().only(list().gaps().keySet()::contains);
         if (!missed.images().isEmpty()) {
             blobs.takeOver(earlier);
             var _ = keep(missed);
