@@ -145,7 +145,7 @@ final class Containerd {
         String[] kibibytes =
                 output(host, script("space", store).within(Command.USUAL_LIMIT)).split(" ", -1);
         if (kibibytes.length != 2 || !Stream.of(kibibytes).allMatch(number -> number.matches("\\d{1,15}"))) {
-            throw new Problem(ExitCode.FAILED, ImageMessage.CONTAINERD_FAILED, host.node(), "df");
+            throw new Problem(ExitCode.FAILED, ImageMessage.CONTAINERD_FAILED, host.node(), "stat");
         }
         long lacking =
                 bytes + (Long.parseLong(kibibytes[0]) * RESERVE_PERCENT / 100 - Long.parseLong(kibibytes[1])) * 1024;

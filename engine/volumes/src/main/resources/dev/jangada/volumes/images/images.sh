@@ -65,6 +65,6 @@ case $1 in
     client jangada images list "name==\"$2\""
     ;;
   release) release ;;
-  space) df -Pk -- "$2" | awk 'NR == 2 {print $2, $4}' ;;
+  space) stat -f -c '%b %a %S' -- "$2" | awk '{printf "%.0f %.0f\n", $1 * $3 / 1024, $2 * $3 / 1024}' ;;
   import) client k8s.io images import - >/dev/null ;;
 esac
