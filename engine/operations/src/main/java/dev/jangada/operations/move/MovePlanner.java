@@ -162,10 +162,9 @@ final class MovePlanner {
     }
 
     private void warnOfUnbound(Application application) {
-        for (KubeObject pvc : application.pvcs()) {
+        for (KubeObject pvc : application.unboundPvcs()) {
             String storageClass = pvc.tree().at("/spec/storageClassName").asText("");
-            if (application.volumeOf(pvc).isEmpty()
-                    && request.mappings().of(MappingType.STORAGE_CLASS).containsKey(storageClass)) {
+            if (request.mappings().of(MappingType.STORAGE_CLASS).containsKey(storageClass)) {
                 warnings.add(LocalizedMessage.of(
                         MoveMessage.MOVE_PVC_NOT_BOUND, pvc.key().path(), storageClass));
             }

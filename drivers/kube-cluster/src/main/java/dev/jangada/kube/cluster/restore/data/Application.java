@@ -80,6 +80,13 @@ public final class Application {
                 .toList();
     }
 
+    /** The PVCs that have no volume yet. */
+    public List<KubeObject> unboundPvcs() {
+        return list(RestoredKinds.PVC)
+                .filter(pvc -> DataMarks.volumeName(pvc).isEmpty())
+                .toList();
+    }
+
     /** The PersistentVolume of a PVC. */
     public Optional<KubeObject> volumeOf(KubeObject pvc) {
         return cluster.kinds().find(RestoredKinds.PV).flatMap(kind -> cluster.get(kind, "", DataMarks.volumeName(pvc)));
