@@ -83,6 +83,10 @@ record ImagesBench(Path jangada, Path folder, VolumeLab lab) {
         }
         lab.apply("shop", workloads.toString());
         names.forEach(name -> lab.cluster().onEachNode(host -> host.shell("crictl pull " + name)));
+        // The nodes had the shared layer uncompressed, so they did not pull it, and the peer could not export it.
+        var _ = lab.cluster()
+                .host("node1")
+                .shell("ctr --namespace k8s.io content fetch --hosts-dir /etc/containerd/certs.d " + names.getFirst());
         return names;
     }
 
