@@ -32,11 +32,7 @@ final class FakeMailGateway implements AutoCloseable {
         this.tls = tls;
         Thread.startVirtualThread(() -> {
             while (!listener.isClosed()) {
-                untilClosed(() -> {
-                    // A connection that stays open must not keep the next one waiting.
-                    Socket client = listener.accept();
-                    Thread.startVirtualThread(() -> untilClosed(() -> serve(client)));
-                });
+                untilClosed(this::serve);
             }
         });
     }
@@ -55,8 +51,8 @@ final class FakeMailGateway implements AutoCloseable {
         return inClear.stream().map(line -> line.strip().split(" ", 2)[0]).toList();
     }
 
-    private void serve(Socket plain) throws IOException {
-        try (plain;
+    private void serve() throws IOException {
+        try (Socket plain = listener.accept();
                 var server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             if (encryption == Encryption.STARTTLS) {
                 write(plain, line(server));
