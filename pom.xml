@@ -322,7 +322,7 @@
       <dependency>
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
-        <version>2.1.19</version>
+        <version>2.1.13</version>
         <exclusions>
           <!-- The classes of angus-mail in another jar. -->
           <exclusion>
