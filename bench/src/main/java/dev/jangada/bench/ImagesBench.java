@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record ImagesBench(Path jangada, Path folder, VolumeLab lab) {
 
     private static final int IMAGE_BYTES = 20_000_000;
-    private static final int NIGHTS = 3;
+    private static final int MEASURED_BACKUPS = 3;
 
     static void run(int images, Path jangada, Path scratch) throws IOException {
         Path folder = Files.createTempDirectory(scratch, "images-");
@@ -41,7 +41,7 @@ record ImagesBench(Path jangada, Path folder, VolumeLab lab) {
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
                 "benchmark");
         jangada(false, "repository", "init");
-        double[] without = IntStream.rangeClosed(0, NIGHTS)
+        double[] without = IntStream.rangeClosed(0, MEASURED_BACKUPS)
                 .mapToDouble(_ -> seconds(backup(false)))
                 .skip(1)
                 .sorted()
@@ -53,7 +53,7 @@ record ImagesBench(Path jangada, Path folder, VolumeLab lab) {
             throw new IllegalStateException("images are missing: " + first);
         }
         List<JsonNode> nights =
-                Stream.generate(() -> backup(true)).limit(NIGHTS).toList();
+                Stream.generate(() -> backup(true)).limit(MEASURED_BACKUPS).toList();
         double[] with =
                 nights.stream().mapToDouble(ImagesBench::seconds).sorted().toArray();
         double peer = export(names);
@@ -66,7 +66,7 @@ record ImagesBench(Path jangada, Path folder, VolumeLab lab) {
                 Median.seconds(peer),
                 Median.seconds(whole),
                 Median.ratio(whole, peer),
-                Median.seconds(with[NIGHTS / 2] - without[NIGHTS / 2]),
+                Median.seconds(with[MEASURED_BACKUPS / 2] - without[MEASURED_BACKUPS / 2]),
                 nights.getLast().at("/volumes/images/storedBytes").asLong() / 1000.0);
     }
 

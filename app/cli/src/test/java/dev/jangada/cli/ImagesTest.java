@@ -351,7 +351,7 @@ final class ImagesTest {
         lab.awaitReady("registry", "registry");
     }
 
-    /** ssh ignores $HOME, so it is told where this user's files are. */
+    /** ssh ignores $HOME, so options name this user's files. */
     private void install(String line) {
         String script = """
                 ssh() { command ssh -F none -i "$HOME/.ssh/id_ed25519" -o "UserKnownHostsFile=$HOME/.ssh/known_hosts" "$@"; }

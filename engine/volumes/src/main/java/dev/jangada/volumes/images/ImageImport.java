@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public record ImageImport(int imported, List<Problem> failures) {
 
-    /** Is told what is being imported, from several threads. */
+    /** Receives what is being imported, from several threads. */
     @FunctionalInterface
     public interface Listener {
         void importing(StoredImage image, String node);

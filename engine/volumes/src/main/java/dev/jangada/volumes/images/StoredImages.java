@@ -53,7 +53,7 @@ public final class StoredImages {
     /**
      * Opens the last of some backups of images that a run record confirms.
      *
-     * @param warn is told about a later one
+     * @param warn receives a warning about a later one
      * @throws Problem if it cannot be read
      */
     public static Optional<StoredImages> newest(
@@ -141,7 +141,7 @@ public final class StoredImages {
      * Writes some images as a tar archive of an OCI layout, which is also a Docker archive.
      *
      * @param isNamed the names that the archive may have
-     * @param progress is told the size of each blob that is written
+     * @param progress receives the size of each blob that is written
      * @throws Problem if the repository cannot be read
      */
     public void archive(List<StoredImage> images, Predicate<String> isNamed, OutputStream out, LongConsumer progress)
