@@ -2,6 +2,7 @@ package dev.jangada.volumes.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
@@ -155,6 +156,13 @@ public final class NodeVolumes implements VolumeAccess {
                     host.node());
         }
         return new VolumeFiles(storage, VolumePath.ofPod(hosts, helperPod.tree(), volume.tree(), system), pvc, volume);
+    }
+
+    /** Over SSH, all data passes through this process. A Job writes one volume at a time, while its next ones are prepared. */
+    @Override
+    public HostWorkers.Limits parallelism() {
+        int streams = NodeHosts.MAX_PARALLEL_STREAMS;
+        return new HostWorkers.Limits(hosts.parallel(), streams, hosts.usesJobs() ? Integer.MAX_VALUE : streams);
     }
 
     @Override

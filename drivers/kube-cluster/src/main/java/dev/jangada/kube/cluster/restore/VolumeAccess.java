@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import java.util.List;
@@ -24,6 +25,9 @@ public interface VolumeAccess {
      * @throws dev.jangada.problem.Problem if the node cannot be reached, or the volume is not there
      */
     OpenVolume open(KubeObject helperPod, KubeObject pvc, KubeObject volume);
+
+    /** How many volumes can be written at the same time. */
+    HostWorkers.Limits parallelism();
 
     /**
      * Runs the post-restore hooks of the Pods that use some PVCs of a namespace, if there are any and they are allowed.

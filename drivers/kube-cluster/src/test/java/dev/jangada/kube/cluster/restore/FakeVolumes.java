@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.LocalizedMessage;
@@ -113,6 +114,11 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                 contents.put(place, files.id());
             }
         };
+    }
+
+    @Override
+    public HostWorkers.Limits parallelism() {
+        return new HostWorkers.Limits(4, 4, 4);
     }
 
     @Override

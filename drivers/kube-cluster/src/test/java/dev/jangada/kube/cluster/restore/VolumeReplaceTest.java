@@ -18,12 +18,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** New volumes for lost storage and for rebuilt clusters. A scheduling gate and an Event stand in for a mount that fails. */
 @Standalone
@@ -134,6 +137,37 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         assertThat(contents("shop")).containsExactly(CURRENT, BACKED_UP, CURRENT);
         assertThat(Stream.of(old.get(0), filled).map(this::policy)).containsExactly("Delete", "Retain");
         awaitRunning("shop", 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void volumesAreWrittenTogetherAndEachWorkloadStartsWithItsOwn(boolean canBeMounted) {
+        List<String> namespaces = List.of("first-" + canBeMounted, "second-" + canBeMounted);
+        for (String namespace : namespaces) {
+            String volume = deploy(namespace, 1).getFirst();
+            files.contents.remove(volume);
+            if (!canBeMounted) {
+                unmountable.put(volume, "FailedMount");
+            }
+        }
+        var writes = new AtomicInteger();
+        // The first write ends only after the workload of the second has started.
+        files.whileWriting = () -> {
+            if (writes.incrementAndGet() == 1) {
+                until(
+                        () -> namespaces.stream()
+                                .anyMatch(namespace -> !pods(namespace).isEmpty()),
+                        "one workload runs");
+                namespaces.forEach(this::assertNoPodOnIncompleteData);
+            }
+        };
+
+        assertThat(replace(plan(live, Optional.empty(), namespaces.toArray(String[]::new)))
+                        .failures())
+                .isEmpty();
+
+        assertThat(namespaces).flatMap(this::contents).containsExactly(BACKED_UP, BACKED_UP);
+        namespaces.forEach(namespace -> awaitRunning(namespace, 1));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.JournalWriter;
@@ -138,6 +139,15 @@ public final class DataRun {
             System.getLogger(DataRun.class.getName()).log(System.Logger.Level.DEBUG, "events", cannotList);
         }
         return texts.isEmpty() ? "Pending" : String.join("; ", texts).replaceAll("\\.$", "");
+    }
+
+    /** For the work on volumes, by the nodes of their helper Pods. */
+    HostWorkers workers() {
+        return new HostWorkers(access.map(VolumeAccess::parallelism).orElse(new HostWorkers.Limits(1, 1, 1)));
+    }
+
+    static String node(KubeObject pod) {
+        return pod.tree().at("/spec/nodeName").asText("");
     }
 
     /** Works on the files of a PVC that a running helper Pod mounts. */

@@ -36,7 +36,7 @@ final class EmptyVolumes {
     void fill(Claim claim, KubeObject pvc, KubeObject helper) {
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
         run.withFiles(helper, pvc, files -> {
-            if (begin(claim, pvc, helper.tree().at("/spec/nodeName").asText(), files)) {
+            if (begin(claim, pvc, DataRun.node(helper), files)) {
                 Watched.by(() -> stopIfLost(helper)).run(() -> run.write(files, claim.data()));
             } else {
                 run.journal.writeDataStep(claim.number(), DataStep.KEPT, volume);

@@ -96,7 +96,7 @@ final class MountProbes {
             return true;
         }
         new SharedStorage(objects.target().source())
-                .of(volume, List.of(), helper.tree().at("/spec/nodeName").asText())
+                .of(volume, List.of(), DataRun.node(helper))
                 .incomplete()
                 .ifPresent(other -> {
                     throw new DataFailure(RestoreMessage.DATA_SHARED_WITH_INCOMPLETE, other.toString());

@@ -3,7 +3,7 @@ package dev.jangada.kube.cluster.restore.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
-import dev.jangada.concurrent.Workers;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Plan.Numbered;
@@ -26,8 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -36,7 +35,6 @@ import java.util.stream.Collectors;
  * holds back its Pods. Every step can be repeated. For one thread.
  */
 public final class VolumeFiller {
-    private static final int PARALLEL_PODS = 4;
 
     /** A shorter wait for helper Pods is not reported. */
     private static final Duration UNREPORTED_WAIT = Duration.ofSeconds(10);
@@ -367,30 +365,26 @@ public final class VolumeFiller {
 
     /** Writes the data of the held PVCs as their helper Pods start, and binds each PVC when its data is complete. */
     public void fill() {
-        var active = new AtomicInteger();
-        var progressed = new AtomicLong(System.nanoTime());
+        fill(_ -> {});
+    }
+
+    /** @param whenFilled gets each PVC as soon as all volumes of its Pod are complete, on any thread */
+    void fill(Consumer<Claim> whenFilled) {
         boolean reported = false;
         Backoff.Pauses pauses = RestoreTarget.POLLING.start();
-        try (var workers = new Workers(PARALLEL_PODS)) {
+        try (HostWorkers workers = run.workers()) {
             while (!mounting.isEmpty()) {
                 for (Group group : List.copyOf(mounting)) {
                     Optional<KubeObject> helper = group.helper.flatMap(run::running);
                     if (helper.isPresent() || group.helper.isEmpty()) {
                         mounting.remove(group);
-                        active.incrementAndGet();
-                        workers.run(() -> {
-                            try {
-                                attempt(group, () -> fill(group, helper));
-                            } finally {
-                                progressed.set(System.nanoTime());
-                                active.decrementAndGet();
-                            }
-                        });
+                        workers.add(
+                                helper.map(DataRun::node).orElse(""),
+                                () -> attempt(group, () -> fill(group, helper, whenFilled)));
                     }
                 }
                 // A helper Pod may wait for the place of one that is still needed.
-                Duration idle =
-                        active.get() > 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - progressed.get());
+                Duration idle = workers.idleTime();
                 if (idle.compareTo(run.patience) > 0) {
                     mounting.forEach(group -> attempt(group, () -> {
                         throw notMounted(group);
@@ -402,10 +396,10 @@ public final class VolumeFiller {
                                 Reason.of(RestoreMessage.AWAITING_HELPERS, Integer.toString(mounting.size())));
                         reported = true;
                     }
-                    pauses.sleep();
+                    workers.runFor(pauses.next());
                 }
             }
-            workers.await();
+            workers.finish();
         }
     }
 
@@ -423,8 +417,10 @@ public final class VolumeFiller {
                         run.whyPending(group.namespace, group.helper, group.temporaryNames()));
     }
 
-    private void fill(Group group, Optional<KubeObject> helper) {
+    private void fill(Group group, Optional<KubeObject> helper, Consumer<Claim> whenFilled) {
         try {
+            // It may have been evicted while other volumes were written.
+            helper.ifPresent(run::requireRunning);
             for (Claim claim : group.claims) {
                 if (held.writtenVolume(claim).isEmpty()) {
                     volumes.fill(
@@ -438,9 +434,11 @@ public final class VolumeFiller {
             throw failure;
         }
         run.removeHelpers(group.namespace, group.temporaryNames());
+        List<Claim> filled = List.copyOf(group.claims);
         while (!group.claims.isEmpty()) {
             held.handOver(group.claims.getFirst());
             group.claims.removeFirst();
         }
+        filled.forEach(whenFilled);
     }
 }

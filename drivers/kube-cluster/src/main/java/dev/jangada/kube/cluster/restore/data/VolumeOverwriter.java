@@ -54,6 +54,9 @@ final class VolumeOverwriter {
     private VolumeUsers users;
     private String node = "";
 
+    /** The helper Pod that this run has created, and not removed. */
+    private Optional<ObjectKey> ownHelper = Optional.empty();
+
     VolumeOverwriter(DataRun run, PlanHeader header, Numbered numbered, List<ObjectKey> set) {
         this.undone = header.notes().stream()
                 .filter(note -> note.message() == RestoreMessage.UNDOES)
@@ -137,7 +140,7 @@ final class VolumeOverwriter {
                                 files.save(data.files().orElseThrow(), data.paths(), run.listener::onDataSaved)
                                         .toJson());
                     }
-                    requireNoNeighbours(pvc, helper.tree().at("/spec/nodeName").asText());
+                    requireNoNeighbours(pvc, DataRun.node(helper));
                     requireUnused();
                     run.journal.writeDataStep(number, DataStep.WRITING, volume);
                     objects.update(key, tree -> {
@@ -257,7 +260,7 @@ final class VolumeOverwriter {
             return begunOn;
         }
         var nodes = new TreeSet<String>();
-        users.pods().forEach(pod -> nodes.add(pod.tree().at("/spec/nodeName").asText("")));
+        users.pods().forEach(pod -> nodes.add(DataRun.node(pod)));
         nodes.remove("");
         if (nodes.isEmpty()) {
             run.journal.progress().dataStep(number, DataStep.NODE).ifPresent(node -> nodes.add(node.asText()));
@@ -293,9 +296,18 @@ final class VolumeOverwriter {
         return new Placement(Set.of(key.name()), "", template);
     }
 
+    ObjectKey startHelper() {
+        return startHelper(placement());
+    }
+
+    private ObjectKey startHelper(Placement placement) {
+        ownHelper = Optional.of(run.startHelper(List.of(pvc()), placement, ""));
+        return ownHelper.get();
+    }
+
     private KubeObject mount() {
         List<String> pvcs = List.of(key.name());
-        ObjectKey helper = run.startHelper(List.of(pvc()), placement(), "");
+        ObjectKey helper = ownHelper.orElseGet(this::startHelper);
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
         while (true) {
             Optional<KubeObject> running = run.running(helper);
@@ -321,6 +333,7 @@ final class VolumeOverwriter {
     }
 
     void unmount() {
+        ownHelper = Optional.empty();
         run.removeHelpers(key.namespace(), List.of(key.name()));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Outcome;
@@ -23,11 +24,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ public final class VolumeReplacer {
     private final PlanHeader header;
 
     /** The parts that have no result in this run yet. */
-    private final Set<Part> open = new LinkedHashSet<>();
+    private final Set<Part> open = ConcurrentHashMap.newKeySet();
 
     /** One PVC. */
     private final class Part {
@@ -139,9 +140,11 @@ public final class VolumeReplacer {
         });
         filler.hold();
         var _ = filler.provision();
-        filler.fill();
-        // The filler has recorded why the others have none.
-        forEach(all, part -> part.reserved().ifPresent(volume -> swapIn(part, volume)));
+        Consumer<Part> swapIn = part -> part.reserved().ifPresent(volume -> swapIn(part, volume));
+        filler.fill(claim -> forEach(
+                all.stream().filter(part -> part.number == claim.number()).toList(), swapIn));
+        // A quota can make the filler write some volumes earlier. It has recorded why the others have none.
+        forEach(all, swapIn);
     }
 
     private static boolean losesVolume(Part part) {
@@ -196,7 +199,7 @@ public final class VolumeReplacer {
         forEach(parts, part -> {
             KubeObject pvc = part.inPlace.pvc();
             if (!probes.isGone(pvc)) {
-                helpers.put(part, run.startHelper(List.of(pvc), part.inPlace.placement(), ""));
+                helpers.put(part, part.inPlace.startHelper());
             }
         });
         if (!helpers.isEmpty()) {
@@ -205,17 +208,23 @@ public final class VolumeReplacer {
                     Integer.toString(helpers.size()),
                     Long.toString(run.patience.toSeconds())));
         }
-        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
-        while (!helpers.isEmpty() && !pauses.isOver()) {
-            pauses.sleep();
-            forEach(
-                    helpers.keySet(),
-                    part -> run.running(Objects.requireNonNull(helpers.get(part)))
-                            .ifPresent(helper -> useOldVolume(part, helper)));
-            if (helpers.keySet().retainAll(open)) {
-                // Storage that is still bringing back volumes may bring back more.
-                pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
+        Backoff.Pauses pauses = RestoreTarget.POLLING.start();
+        try (HostWorkers workers = run.workers()) {
+            // Storage that is still bringing back volumes may bring back more.
+            while (!helpers.isEmpty() && workers.idleTime().compareTo(run.patience) < 0) {
+                workers.runFor(pauses.next());
+                forEach(
+                        helpers.keySet(),
+                        part -> run.running(Objects.requireNonNull(helpers.get(part)))
+                                .ifPresent(helper -> {
+                                    helpers.remove(part);
+                                    workers.add(
+                                            DataRun.node(helper),
+                                            () -> forEach(List.of(part), _ -> useOldVolume(part, helper)));
+                                }));
+                helpers.keySet().retainAll(open);
             }
+            workers.finish();
         }
         forEach(
                 helpers.keySet(),
@@ -231,6 +240,7 @@ public final class VolumeReplacer {
     }
 
     private void useOldVolume(Part part, KubeObject helper) {
+        run.requireRunning(helper);
         KubeObject pvc = part.inPlace.pvc();
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
         boolean isEmpty = probes.isEmpty(helper, pvc, part.claim.data().files().orElseThrow());

@@ -144,7 +144,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     /** The node on which all Pods run; empty if there are none, or several. */
     public String node() {
         List<String> nodes = pods.stream()
-                .map(pod -> pod.tree().at("/spec/nodeName").asText(""))
+                .map(DataRun::node)
                 .filter(node -> !node.isEmpty())
                 .distinct()
                 .toList();
