@@ -6,6 +6,7 @@ import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.store.VolumeBackup;
+import java.util.HashMap;
 import java.util.List;
 
 /** The directory of a {@code hostPath} or {@code local} volume that a node has lost. Neither the API server nor the kubelet is needed. */
@@ -30,6 +31,7 @@ public final class LostDirectory {
         system.check(volume.volume().name(), path, host.kubeletRoot());
         this.files = new VolumeFiles(
                 storage,
+                /* savedAhead= */ new HashMap<>(),
                 new VolumePath(host, path, /* isMountPoint= */ false, /* isBlock= */ false),
                 volume.pvc(),
                 volume.volume());

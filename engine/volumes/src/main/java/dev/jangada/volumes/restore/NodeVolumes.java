@@ -6,6 +6,7 @@ import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
+import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.hosts.Command;
 import dev.jangada.kube.cluster.LiveSource;
@@ -35,8 +36,10 @@ import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -52,6 +55,7 @@ public final class NodeVolumes implements VolumeAccess {
     private final SystemDirectories system;
     private final boolean allowsHooks;
     private final Storage storage;
+    private final Map<String, CapturedTree> savedAhead = new ConcurrentHashMap<>();
 
     /**
      * Where the files come from and are saved, and how they are moved.
@@ -155,7 +159,8 @@ public final class NodeVolumes implements VolumeAccess {
                     host.root().name(),
                     host.node());
         }
-        return new VolumeFiles(storage, VolumePath.ofPod(hosts, helperPod.tree(), volume.tree(), system), pvc, volume);
+        return new VolumeFiles(
+                storage, savedAhead, VolumePath.ofPod(hosts, helperPod.tree(), volume.tree(), system), pvc, volume);
     }
 
     /** Over SSH, all data passes through this process. A Job writes one volume at a time, while its next ones are prepared. */

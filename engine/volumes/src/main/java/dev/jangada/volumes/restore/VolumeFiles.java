@@ -3,6 +3,7 @@ package dev.jangada.volumes.restore;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
@@ -35,6 +36,7 @@ import dev.jangada.volumes.store.VolumeWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -47,11 +49,19 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     private static final String NO_DISK_PREFIX = "/run/jangada-no-disk";
 
     private final NodeVolumes.Storage storage;
+    private final Map<String, CapturedTree> savedAhead;
     private final VolumePath path;
     private final KubeObject pvc;
     private final KubeObject volume;
 
-    VolumeFiles(NodeVolumes.Storage storage, VolumePath path, KubeObject pvc, KubeObject volume) {
+    /** @param savedAhead what the whole restore has saved ahead, by the UID of the volume */
+    VolumeFiles(
+            NodeVolumes.Storage storage,
+            Map<String, CapturedTree> savedAhead,
+            VolumePath path,
+            KubeObject pvc,
+            KubeObject volume) {
+        this.savedAhead = savedAhead;
         this.storage = storage;
         this.path = path;
         this.pvc = pvc;
@@ -103,15 +113,36 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         return MARKS_DIRECTORY + "/" + UUID.nameUUIDFromBytes(location().getBytes(StandardCharsets.UTF_8));
     }
 
+    /** It stores no snapshot. If a prune removes the data meanwhile, it is read again. */
+    @Override
+    public void saveAhead(StoredData replacement, VolumeAccess.Progress progress) {
+        ExcludedPaths excluded = checkTarget(replacement);
+        try (VolumeWriter writer = undoWriter()) {
+            CapturedTree tree = capture(writer, excluded, progress);
+            writer.snapshot().flush();
+            savedAhead.put(volume.uid(), tree);
+        }
+    }
+
+    private VolumeWriter undoWriter() {
+        return storage.store().write(storage.undo(), storage.catalog().previous(VolumeName.of(pvc)));
+    }
+
+    private CapturedTree capture(VolumeWriter writer, ExcludedPaths excluded, VolumeAccess.Progress progress) {
+        Transfer transfer = storage.transfer().withProgress(progress::report);
+        CapturedTree earlier = savedAhead.remove(volume.uid());
+        return earlier == null
+                ? writer.capture(path.host().mover(), data(excluded), transfer)
+                : writer.captureAgain(path.host().mover(), data(excluded), transfer, earlier, Optional.empty());
+    }
+
     @Override
     public StoredData save(StoredData replacement, List<String> paths, VolumeAccess.Progress progress) {
         ExcludedPaths excluded = checkTarget(replacement);
         var name = VolumeName.of(pvc);
         Instant started = Instant.now();
-        try (VolumeWriter writer =
-                storage.store().write(storage.undo(), storage.catalog().previous(name))) {
-            CapturedTree tree = writer.capture(
-                    path.host().mover(), data(excluded), storage.transfer().withProgress(progress::report));
+        try (VolumeWriter writer = undoWriter()) {
+            CapturedTree tree = capture(writer, excluded, progress);
             if (!tree.unreadable().isEmpty()) {
                 throw new Problem(
                         ExitCode.FAILED,

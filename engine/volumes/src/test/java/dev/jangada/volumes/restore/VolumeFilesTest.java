@@ -24,6 +24,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.format.Id;
+import dev.jangada.repository.prune.PruneOptions;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
@@ -41,10 +42,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +55,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes into directories behind a real sshd. What a test mounts is in that server's own mount namespace. */
 @Tag("lab")
@@ -66,6 +71,7 @@ final class VolumeFilesTest {
             {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv, annotations: {pv.kubernetes.io/provisioned-by: test}},
              spec: {hostPath: {path: /data}}}"""));
 
+    private final Map<String, CapturedTree> savedAhead = new HashMap<>();
     private SshServer server;
     private SshConnector connector;
     private ConnectedHost host;
@@ -146,6 +152,32 @@ final class VolumeFilesTest {
         assertThat(contents()).containsExactly("cache/page:later", "extra:new", "logs/today:later", "table:new");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoCopyReadsOnlyWhatHasChangedSinceItWasSavedAhead(boolean isPruned) {
+        sh("echo old >table");
+        StoredData backup = backUp(directory);
+        sh("echo early >table; echo gone >journal; seq -s ' ' " + volumes + " 2000 >upload");
+        List<String> upload = contents().subList(2, 3);
+        open(directory).saveAhead(backup, (_, _) -> {});
+        assertThat(store.catalog(Optional.of(CLUSTER)).all())
+                .filteredOn(each -> each.name().equals(VolumeName.of(pvc)))
+                .hasSize(1);
+        if (isPruned) {
+            assertThat(repository.nested().orElseThrow().prune(new PruneOptions(0, 0), _ -> true))
+                    .isPresent();
+        }
+        sh("echo late >table; rm journal");
+
+        var read = new AtomicLong();
+        StoredData undo = open(directory).save(backup, List.of(), (bytes, _) -> read.set(bytes));
+
+        assertThat(read).hasValue(isPruned ? undo.bytes() : "late\n".length());
+        open(directory).write(backup, List.of(), (_, _) -> {});
+        open(directory).write(undo, List.of(), (_, _) -> {});
+        assertThat(contents()).containsExactly("table:late", upload.getFirst());
+    }
+
     @Test
     void aBackupFromBeforeAnExclusionDeletesNothingThatIsExcludedNow() {
         sh("mkdir media; echo old | tee table media/one");
@@ -224,13 +256,13 @@ final class VolumeFilesTest {
                 store,
                 store.catalog(Optional.of(CLUSTER)),
                 Origin.undo(CLUSTER, "restore", "test"),
-                Transfer.DEFAULT,
+                Transfer.DEFAULT.withSettleTime(Duration.ZERO),
                 ExcludedPaths.NONE,
                 warning -> {
                     throw warning;
                 },
                 Optional.empty());
-        return new VolumeFiles(storage, at(path), pvc, VOLUME);
+        return new VolumeFiles(storage, savedAhead, at(path), pvc, VOLUME);
     }
 
     private StoredData backUp(String path, String... patterns) {

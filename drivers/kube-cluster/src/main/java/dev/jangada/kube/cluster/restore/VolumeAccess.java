@@ -52,6 +52,9 @@ public interface VolumeAccess {
          */
         boolean isEmpty(StoredData files);
 
+        /** Stores the files while they are still in use, so that a later {@link #save} of the volume reads only what has changed. */
+        void saveAhead(StoredData replacement, Progress progress);
+
         /** Stores the current files for an undo of the {@link #write} with these arguments. */
         StoredData save(StoredData replacement, List<String> paths, Progress progress);
 

@@ -36,6 +36,8 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
     /** Runs when a volume is half written. */
     volatile Runnable whileWriting = () -> {};
 
+    volatile Runnable whileSavingAhead = () -> {};
+
     /** Sees each helper Pod with the first of its PVCs, and may change it. */
     volatile BiConsumer<ObjectNode, KubeObject> beforeHelper = (_, _) -> {};
 
@@ -99,6 +101,11 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
             @Override
             public boolean isEmpty(StoredData files) {
                 return !newVolumesHaveFiles && !contents.containsKey(place);
+            }
+
+            @Override
+            public void saveAhead(StoredData replacement, Progress progress) {
+                whileSavingAhead.run();
             }
 
             @Override

@@ -1,9 +1,11 @@
 package dev.jangada.kube.cluster.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
@@ -11,6 +13,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.lab.Standalone;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -252,7 +255,6 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         var writes = new AtomicInteger();
         files.whileWriting = () -> {
             assertThat(pods("set")).isEmpty();
-            assertThat(names("set", "pods")).hasSize(1);
             if (writes.incrementAndGet() == 2) {
                 files.contents.put(volumes.get(1), CURRENT);
                 throw new Problem(ExitCode.REFUSED, RestoreMessage.BECAUSE, "too small");
@@ -287,6 +289,61 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
                     .map(Reason::message)
                     .containsExactly(RestoreMessage.DATA_SET_BLOCKED);
         }
+    }
+
+    @Test
+    void volumesAreMountedAndSavedWhileTheirPodsRun() {
+        List<String> volumes = replicatedApplication("ahead");
+        var mounted = new HashSet<String>();
+        files.whileSavingAhead = () -> {
+            assertThat(pods("ahead")).hasSize(3);
+            mounted.addAll(names("ahead", "pods"));
+            // The restore does not depend on this save.
+            FULL_DISK.run();
+        };
+        files.whileWriting = () -> assertThat(names("ahead", "pods")).hasSize(3).isSubsetOf(mounted);
+        List<String> nodes = pods("ahead").stream()
+                .map(pod -> pod.at("/spec/nodeName").asText())
+                .toList();
+
+        assertThat(apply(planOverwrite("ahead", SET, List.of()), live).failures())
+                .isEmpty();
+
+        assertThat(volumes).map(files.nodes::get).isEqualTo(nodes);
+        awaitRunning("ahead", 3);
+        assertThat(names("ahead", "pods")).hasSize(3);
+    }
+
+    @Test
+    void anInterruptBeforeTheStopLeavesOnlyTheApplication() {
+        application("early");
+        Thread restore = Thread.currentThread();
+        files.whileSavingAhead = () -> {
+            restore.interrupt();
+            Backoff.sleep(TIMEOUT);
+        };
+
+        assertThatThrownBy(() -> apply(planOverwrite("early"), live)).matches(Interruption::caused);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(names("early", "pods")).containsExactly("db-0");
+    }
+
+    @Test
+    void volumesThatCannotAllBeMountedAheadGetOneHelperPodAtATime() {
+        List<String> volumes = replicatedApplication("full");
+        files.beforeHelper = (pod, pvc) -> {
+            if (pvc.name().equals("uploads") && !pods("full").isEmpty()) {
+                pod.withObject("/spec/nodeSelector").put("room", "left");
+            }
+        };
+        files.whileWriting = () -> assertThat(names("full", "pods")).hasSize(1);
+
+        assertThat(apply(planOverwrite("full", SET, List.of()), live).failures())
+                .isEmpty();
+
+        assertThat(volumes).map(files.contents::get).containsOnly(FakeVolumes.BACKED_UP);
+        awaitRunning("full", 3);
     }
 
     @Test

@@ -101,8 +101,12 @@ public final class DataRun {
     Optional<KubeObject> running(ObjectKey helper) {
         return objects.target()
                 .get(objects.target().kind(PodTemplates.POD).orElseThrow(), helper.namespace(), helper.name())
-                .filter(pod -> pod.tree().at("/status/phase").asText().equals("Running")
-                        && !pod.tree().at("/metadata").has("deletionTimestamp"));
+                .filter(DataRun::isRunning);
+    }
+
+    static boolean isRunning(KubeObject pod) {
+        return pod.tree().at("/status/phase").asText().equals("Running")
+                && !pod.tree().at("/metadata").has("deletionTimestamp");
     }
 
     DataFailure notRunning(ObjectKey helper, List<String> pvcs) {

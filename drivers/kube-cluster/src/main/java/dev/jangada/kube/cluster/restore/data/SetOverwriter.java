@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.model.ObjectKey;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -51,18 +52,52 @@ public final class SetOverwriter {
 
     private void overwrite(List<VolumeOverwriter> pending) {
         untilFailure(pending, VolumeOverwriter::prepare);
+        workAhead(pending);
         untilFailure(pending, VolumeOverwriter::stop);
         untilFailure(pending, VolumeOverwriter::awaitStopped);
-        // A quota or a node may allow only one helper Pod, and a killed run has left one.
-        untilFailure(pending, VolumeOverwriter::unmount);
+        var mounted = new ArrayList<Boolean>();
+        untilFailure(pending, volume -> mounted.add(volume.isMountedAhead()));
+        boolean oneAtATime = mounted.contains(false);
+        if (oneAtATime) {
+            // A quota or a node may allow only one helper Pod, and a killed run has left one.
+            untilFailure(pending, VolumeOverwriter::unmount);
+        }
         untilFailure(pending, volume -> {
             volume.write();
-            if (!volume.equals(pending.getLast())) {
+            if (oneAtATime && !volume.equals(pending.getLast())) {
                 volume.unmount();
             }
         });
         // Only now, so that a resumed restore compares all volumes again: a Pod may have run on one meanwhile.
         untilFailure(pending, VolumeOverwriter::recordWritten);
+    }
+
+    /** Does what need not wait for the stop. */
+    private void workAhead(List<VolumeOverwriter> pending) {
+        var saved = new ArrayList<VolumeOverwriter>();
+        try {
+            untilFailure(pending, VolumeOverwriter::mountAhead);
+            untilFailure(pending, volume -> {
+                if (volume.savesAhead()) {
+                    volume.saveAhead();
+                    saved.add(volume);
+                }
+            });
+        } catch (RuntimeException e) {
+            // The applications still run, and a helper Pod would keep their disks on its node.
+            if (Thread.interrupted()) {
+                try {
+                    pending.forEach(volume -> attempt(volume, VolumeOverwriter::dropHelper));
+                } finally {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            throw e;
+        }
+        if (!saved.isEmpty()) {
+            // That can take hours, in which Pods come and go.
+            untilFailure(pending, VolumeOverwriter::prepare);
+        }
     }
 
     private void untilFailure(List<VolumeOverwriter> some, Consumer<VolumeOverwriter> step) {

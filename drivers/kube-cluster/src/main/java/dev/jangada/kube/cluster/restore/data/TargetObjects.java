@@ -148,16 +148,7 @@ final class TargetObjects {
      * @throws DataFailure if it still exists after the timeout
      */
     void delete(KubeObject object, Duration timeout) {
-        ObjectNode options = Json.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
-        options.putObject("preconditions").put("uid", object.uid());
-        try {
-            var _ = requests.sendIdempotent(
-                    ApiRequest.of("DELETE", path(object.key()), ApiClient.JSON, Json.bytes(options)));
-        } catch (ApiStatusException failure) {
-            if (failure.status() != Refusal.NOT_FOUND && failure.status() != Refusal.CONFLICT) {
-                throw refused(failure);
-            }
-        }
+        requestDeletion(object, Json.object());
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(timeout).start();
         while (find(object.key())
                 .filter(live -> live.uid().equals(object.uid()))
@@ -167,6 +158,24 @@ final class TargetObjects {
                         RestoreMessage.DATA_OBJECT_STAYS, object.key().toString());
             }
             pauses.sleep();
+        }
+    }
+
+    /** Deletes a Pod without waiting for its node. */
+    void deleteAtOnce(KubeObject pod) {
+        requestDeletion(pod, Json.object().put("gracePeriodSeconds", 0));
+    }
+
+    private void requestDeletion(KubeObject object, ObjectNode options) {
+        options.put("apiVersion", "v1").put("kind", "DeleteOptions");
+        options.putObject("preconditions").put("uid", object.uid());
+        try {
+            var _ = requests.sendIdempotent(
+                    ApiRequest.of("DELETE", path(object.key()), ApiClient.JSON, Json.bytes(options)));
+        } catch (ApiStatusException failure) {
+            if (failure.status() != Refusal.NOT_FOUND && failure.status() != Refusal.CONFLICT) {
+                throw refused(failure);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.kube.cluster.restore.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
 final class VolumeOverwriter {
 
     private static final Duration BETWEEN_POD_CHECKS = Duration.ofSeconds(1);
+
+    /** The volume is on the node already, so its helper Pod starts in seconds. */
+    private static final Duration MOUNT_AHEAD_TIMEOUT = Duration.ofSeconds(15);
 
     private final DataRun run;
     private final TargetObjects objects;
@@ -121,6 +125,73 @@ final class VolumeOverwriter {
     void findUsers() {
         users = VolumeUsers.of(cluster, key);
         requireNone(users.obstacle());
+    }
+
+    /** Tries to mount the volume beside its running Pods. Then a disk stays attached when they stop, and the write can begin at once. */
+    void mountAhead() {
+        JsonNode spec = pvc().tree().path("spec");
+        boolean isExclusive = spec.path("volumeMode").asText().equals("Block")
+                || spec.path("accessModes")
+                        .valueStream()
+                        .anyMatch(mode -> mode.asText().equals("ReadWriteOncePod"));
+        if (isExclusive || users.node().isEmpty() || !users.pods().stream().allMatch(DataRun::isRunning)) {
+            return;
+        }
+        try {
+            var _ = startHelper(placement().on(users.node()));
+        } catch (DataFailure refused) {
+            // A quota has room when the workloads have stopped.
+        }
+    }
+
+    boolean savesAhead() {
+        return ownHelper.isPresent()
+                && data.savesCurrent()
+                && DataMarks.incompleteSince(pvc()).isEmpty();
+    }
+
+    /** Tries to save most of the current files while their Pods still run. */
+    void saveAhead() {
+        Backoff.Pauses pauses =
+                RestoreTarget.POLLING.withLimit(MOUNT_AHEAD_TIMEOUT).start();
+        while (helperPod()
+                        .filter(pod -> !DataRun.isRunning(pod) && mayStart(pod))
+                        .isPresent()
+                && !pauses.isOver()) {
+            pauses.sleep();
+        }
+        try {
+            helperPod()
+                    .filter(DataRun::isRunning)
+                    .ifPresent(helper -> Watched.by(() -> run.requireRunning(helper))
+                            .run(() -> run.withFiles(
+                                    helper,
+                                    pvc(),
+                                    files -> files.saveAhead(data.files().orElseThrow(), run.listener::onDataSaved))));
+        } catch (DataFailure failure) {
+            // Files in use may be the cause. Any other is reported when the rest is saved.
+            System.getLogger(VolumeOverwriter.class.getName()).log(System.Logger.Level.DEBUG, "saving ahead", failure);
+        }
+    }
+
+    /** Whether the helper Pod of {@link #mountAhead} can be used for the write. */
+    boolean isMountedAhead() {
+        return helperPod()
+                .filter(pod -> mayStart(pod) && !DataRun.node(pod).isEmpty())
+                .filter(pod -> node.isEmpty() || node.equals(DataRun.node(pod)))
+                .isPresent();
+    }
+
+    private Optional<KubeObject> helperPod() {
+        return ownHelper.flatMap(objects::find);
+    }
+
+    /** Its node can be full or cordoned. */
+    private static boolean mayStart(KubeObject helper) {
+        ObjectNode pod = helper.tree();
+        return !PodTemplates.hasEnded(pod)
+                && !pod.path("metadata").has("deletionTimestamp")
+                && !pod.at("/status/conditions").findValuesAsText("reason").contains("Unschedulable");
     }
 
     /** Saves the current files and writes. The PVC stays marked as incomplete. */
@@ -337,6 +408,11 @@ final class VolumeOverwriter {
         run.removeHelpers(key.namespace(), List.of(key.name()));
     }
 
+    /** Deletes the helper Pod, through which nothing may be written any more, and does not wait for the kubelet. */
+    void dropHelper() {
+        helperPod().ifPresent(objects::deleteAtOnce);
+    }
+
     /** Unmounts the volume, and fails if its data is incomplete. */
     void release() {
         String incomplete = DataMarks.incompleteSince(pvc());
@@ -344,6 +420,9 @@ final class VolumeOverwriter {
         if (!incomplete.isEmpty()) {
             // A workload that was started meanwhile must not run on incomplete data.
             stop();
+        } else if (!isPending() && !users.stopped().isEmpty()) {
+            // The files are on the disk, and the kubelet can unmount the volume while the workloads start.
+            dropHelper();
         }
         unmount();
         if (!incomplete.isEmpty()) {

@@ -323,7 +323,8 @@ public final class UndoPlanner {
         }
         if (entry.has(PlannedData.Use.OVERWRITE)) {
             Optional<PlanEntry> undo = live.flatMap(pvc -> overwrites.undo(numbered, progress, pvc));
-            undo.ifPresent(overwritten::add);
+            // The volume is mounted before anything else is changed.
+            undo.ifPresentOrElse(overwritten::add, () -> dataNamespaces.add(entry.namespace()));
             return undo;
         }
         boolean isRebound = entry.updateStrategy().equals(Optional.of(UpdateStrategy.REBIND_VOLUME));
