@@ -25,6 +25,7 @@ public final class Bench {
             "record",
             "volumes",
             "volume-restore",
+            "outage",
             "pause",
             "move",
             "images",
@@ -106,6 +107,7 @@ public final class Bench {
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
             case "images" -> ImagesBench.run(or(sizes, 100).getFirst(), jangada, scratch);
             case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
+            case "outage" -> OutageBench.run(or(sizes, 100).getFirst(), root, application, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);
             case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);

@@ -42,6 +42,13 @@ final class BucketUser {
         var _ = run("repository", "init");
     }
 
+    /** Replaces the keys of the section {@code volumes}. */
+    void setVolumes(String volumes) throws IOException {
+        Path settings = folder.resolve("jangada.yaml");
+        Files.writeString(
+                settings, Files.readString(settings).replaceFirst("(?m)^volumes: .*", "volumes: {" + volumes + "}"));
+    }
+
     Run run(String... words) {
         return runWith(jangada, words);
     }

@@ -38,9 +38,10 @@ final class RestoreBench {
     }
 
     static void run(List<Integer> sizes, Path jangada, Path scratch) {
-        System.out.println("| objects | controllers | raw parallel POST | objects/s | `jangada restore`, whole process"
-                + " | objects/s | share of raw | peak RSS / without mapped files | `kubectl apply` | times faster |");
-        System.out.println("|---|---|---|---|---|---|---|---|---|---|");
+        System.out.println(
+                "| objects | controllers | raw parallel POST | objects/s | `jangada restore`, whole process"
+                        + " | objects/s | share of raw | peak RSS / without mapped files | the baseline | `kubectl apply` | times faster |");
+        System.out.println("|---".repeat(11) + "|");
         for (int size : sizes) {
             var bench = new RestoreBench(jangada, scratch);
             String commands = bench.dump(size);
@@ -71,8 +72,7 @@ final class RestoreBench {
     }
 
     private String planColumns(ControlPlane target) {
-        Optional<RestoreBench> baseline = Optional.ofNullable(System.getenv("JANGADA_BASELINE"))
-                .map(launcher -> new RestoreBench(Path.of(launcher), scratch));
+        Optional<RestoreBench> baseline = baseline();
         var ours = new ArrayList<Double>();
         var theirs = new ArrayList<Double>();
         for (int round = 0; round < PLAN_ROUNDS; round++) {
@@ -85,6 +85,10 @@ final class RestoreBench {
                         ? " | | |"
                         : " | " + Median.seconds(Median.of(theirs)) + " | " + Math.round(100 * took / Median.of(theirs))
                                 + " % |");
+    }
+
+    private Optional<RestoreBench> baseline() {
+        return BaselineBench.findLauncher().map(launcher -> new RestoreBench(launcher, scratch));
     }
 
     private double plan(ControlPlane target) {
@@ -117,6 +121,7 @@ final class RestoreBench {
         var raw = new ArrayList<Double>();
         var ours = new ArrayList<Run>();
         var theirs = new ArrayList<Double>();
+        var earlier = new ArrayList<Double>();
         long objects = 0;
         for (int round = 0; round < rounds; round++) {
             try (ControlPlane target = target(controllers)) {
@@ -128,6 +133,11 @@ final class RestoreBench {
             try (ControlPlane target = target(controllers)) {
                 ours.add(restore(target, controllers));
             }
+            baseline().ifPresent(other -> {
+                try (ControlPlane target = target(controllers)) {
+                    earlier.add(other.restore(target, controllers).seconds());
+                }
+            });
             if (!commands.isEmpty()) {
                 theirs.add(kubectl(commands));
             }
@@ -142,7 +152,8 @@ final class RestoreBench {
                 + Math.round(objects / limit) + " | " + Median.seconds(took) + " | " + Math.round(objects / took)
                 + " | "
                 + Math.round(100 * limit / took) + " % | " + Median.megabytes((double) largest.peakRss()) + " / "
-                + Median.megabytes((double) largest.peakAnonymous()) + " | " + kubectl;
+                + Median.megabytes((double) largest.peakAnonymous()) + " | "
+                + (earlier.isEmpty() ? "" : Median.seconds(Median.of(earlier))) + " | " + kubectl;
     }
 
     Run restore(ControlPlane target, boolean controllers) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** {@code volumes restore --no-undo} over SSH into one kubeadm node, from the command to its end. Needs root. */
 record VolumeRestoreBench(Path jangada, Path folder, VolumeLab lab) {
 
+    private static final int ROUNDS = 3;
     private static final String PASSPHRASE = "benchmark";
 
     private static final String WORKLOAD = """
@@ -44,14 +45,31 @@ record VolumeRestoreBench(Path jangada, Path folder, VolumeLab lab) {
                 "for i in $(seq 100); do mkdir $i; head -c 4000000 /dev/urandom | split -b 4000 -a 3 - $i/; done");
         jangada("backup create --volumes");
 
-        double oneByte = restoreEmptied("byte");
-        System.out.printf(
-                "| volume | peer | its time | Jangada | ratio |%n%s|%n| one byte | | | %s | |%n",
-                "|---".repeat(5), Median.seconds(oneByte));
+        System.out.println("| volume | peer | its time | Jangada | ratio |\n" + "|---".repeat(5) + "|");
+        double oneByte = Median.of(ROUNDS, () -> restoreEmptied("byte"));
+        BaselineBench.findLauncher()
+                .map(launcher -> new VolumeRestoreBench(launcher, folder, lab))
+                .ifPresentOrElse(
+                        other -> row(
+                                "one byte",
+                                "the baseline",
+                                Median.of(ROUNDS, () -> other.restoreEmptied("byte")),
+                                oneByte),
+                        () -> System.out.printf("| one byte | | | %s | |%n", Median.seconds(oneByte)));
         for (String name : List.of("large", "small")) {
-            row(name + ", emptied", "restic restore", seconds(() -> restic(name)), restoreEmptied(name));
-            double hashing = seconds(() -> inVolume(name, "find . -type f -print0 | xargs -0 sha256sum >/dev/null"));
-            row(name + ", already right", "sha256sum, and one byte", hashing + oneByte, restore(name));
+            row(
+                    name + ", emptied",
+                    "restic restore",
+                    Median.of(ROUNDS, () -> restic(name)),
+                    Median.of(ROUNDS, () -> restoreEmptied(name)));
+            double hashing = Median.of(
+                    ROUNDS,
+                    () -> seconds(() -> inVolume(name, "find . -type f -print0 | xargs -0 sha256sum >/dev/null")));
+            row(
+                    name + ", already right",
+                    "sha256sum, and one byte",
+                    hashing + oneByte,
+                    Median.of(ROUNDS, () -> restore(name)));
         }
     }
 
@@ -87,16 +105,24 @@ record VolumeRestoreBench(Path jangada, Path folder, VolumeLab lab) {
         return seconds(() -> jangada("volumes restore data --from backup:latest --no-undo --yes -n " + namespace));
     }
 
-    private void restic(String namespace) {
+    private double restic(String namespace) {
         var _ = Run.of(
                 List.of(
                         "sh",
-                        "-ec",
-                        "\"$0\" -r \"$1/backups/volumes\" restore latest --path \"/volumes/$2/data\" --target \"$1/peer-$2\"; sync",
-                        Parts.path("restic").toString(),
-                        folder.toString(),
-                        namespace),
-                Map.of("RESTIC_PASSWORD", PASSPHRASE, "HOME", folder.toString()));
+                        "-c",
+                        "rm -rf \"$0\"; sync",
+                        folder.resolve("peer").toString()),
+                Map.of());
+        return Run.of(
+                        List.of(
+                                "sh",
+                                "-ec",
+                                "\"$0\" -r \"$1/backups/volumes\" restore latest --path \"/volumes/$2/data\" --target \"$1/peer\"; sync",
+                                Parts.path("restic").toString(),
+                                folder.toString(),
+                                namespace),
+                        Map.of("RESTIC_PASSWORD", PASSPHRASE, "HOME", folder.toString()))
+                .seconds();
     }
 
     private static double seconds(Runnable work) {

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  */
 final class VolumeScaleBench {
     /** Low enough that two cores can serve all hosts and the storage. */
-    private static final long LINK_BYTES_PER_SECOND = 5_000_000;
+    static final long LINK_BYTES_PER_SECOND = 5_000_000;
 
     private static final int FILE_MEGABYTES = 100;
     private static final String IMAGE = "localhost/jangada:bench";
-    private static final String JOBS = "transport: jobs, jobs: {credentialsFile: storage, image: '" + IMAGE + "'}";
+    static final String JOBS = "transport: jobs, jobs: {credentialsFile: storage, image: '" + IMAGE + "'}";
 
     private final Path jangada;
     private final Path folder;
@@ -59,7 +59,7 @@ final class VolumeScaleBench {
     }
 
     /** The shipped script makes it, from the program that is measured. */
-    private static Path image(Path root, Path application, Path folder) throws IOException {
+    static Path image(Path root, Path application, Path folder) throws IOException {
         // The ahead-of-time cache only fits files with the time that they had when it was made.
         long epoch =
                 Files.getLastModifiedTime(application.resolve("lib/classpath")).to(TimeUnit.SECONDS);
