@@ -104,8 +104,10 @@ public final class ApplyRestore {
             return run(resume, volumeTimeout, listener, Optional.empty(), origin);
         }
         // A plan that only overwrites a volume has no backup open as its source.
-        try (Repository own = origin.isEmpty() ? cluster.repository().open() : null) {
-            Repository repository = own == null ? origin.orElseThrow().repository() : own;
+        Optional<Repository> open =
+                origin.map(ClusterStateSource.Origin::repository).or(restore::repository);
+        try (Repository own = open.isEmpty() ? cluster.repository().open() : null) {
+            Repository repository = own == null ? open.orElseThrow() : own;
             try (DataSession data = DataSession.open(
                     cluster, repository, restore.folder().id(), restore.liveTarget(), files, Optional.empty())) {
                 return run(

@@ -34,6 +34,7 @@ import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -52,6 +53,7 @@ import java.util.stream.Stream;
  * @param folder where the restore keeps its plan, its journal and the objects that it overwrites
  * @param gaps what could not be read while it was planned just now
  * @param warnings options that had no effect
+ * @param repository has the volume data, if it is open already and is not that of the source
  */
 public record PlannedRestore(
         Restores restores,
@@ -60,7 +62,8 @@ public record PlannedRestore(
         ObjectSource source,
         ObjectSource target,
         List<Gap> gaps,
-        List<Problem> warnings)
+        List<Problem> warnings,
+        Optional<Repository> repository)
         implements AutoCloseable {
 
     private static final int PARALLEL_KINDS = 4;
@@ -68,6 +71,23 @@ public record PlannedRestore(
     public PlannedRestore {
         gaps = List.copyOf(gaps);
         warnings = List.copyOf(warnings);
+    }
+
+    /** A restore that has no repository of its own. */
+    public PlannedRestore(
+            Restores restores,
+            RestoreFolder folder,
+            Plan plan,
+            ObjectSource source,
+            ObjectSource target,
+            List<Gap> gaps,
+            List<Problem> warnings) {
+        this(restores, folder, plan, source, target, gaps, warnings, Optional.empty());
+    }
+
+    /** The same restore, which also closes a repository. Opening that again would derive its key and load its index a second time. */
+    PlannedRestore keeping(Repository open) {
+        return new PlannedRestore(restores, folder, plan, source, target, gaps, warnings, Optional.of(open));
     }
 
     /**
@@ -287,5 +307,6 @@ public record PlannedRestore(
     public void close() {
         source.close();
         target.close();
+        repository.ifPresent(Repository::close);
     }
 }

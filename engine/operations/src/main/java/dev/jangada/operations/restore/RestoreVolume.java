@@ -66,8 +66,8 @@ public record RestoreVolume(
     public PlannedRestore plan(
             SourceName.Live to, VolumeName pvc, boolean savesCurrent, Supplier<RestoreFolder> ownFolder) {
         var _ = SourceVolumes.requireBackup(from);
-        try (var opened = new OpenSources();
-                Repository repository = cluster.repository().open()) {
+        try (var opened = new OpenSources()) {
+            Repository repository = opened.add(cluster.repository().open());
             SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
             var warnings = new ArrayList<Problem>();
             VolumeBackup backup = backup(volumes, warnings::add);
@@ -79,7 +79,7 @@ public record RestoreVolume(
             var draft = new OverwriteDraft(
                     cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace());
             draft.add(backup, pvc.name(), data(volumes, backup, selected, savesCurrent));
-            return opened.handOver(draft.plan(ownFolder.get()));
+            return opened.handOver(draft.plan(ownFolder.get()).keeping(repository));
         }
     }
 
@@ -96,8 +96,8 @@ public record RestoreVolume(
             VolumeSet set,
             boolean savesCurrent) {
         var _ = SourceVolumes.requireBackup(from);
-        try (var opened = new OpenSources();
-                Repository repository = cluster.repository().open()) {
+        try (var opened = new OpenSources()) {
+            Repository repository = opened.add(cluster.repository().open());
             SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
             var draft = new OverwriteDraft(
                     cluster, from, volumes, opened.add(cluster.sources().openLive(to)), namespace);
@@ -107,7 +107,7 @@ public record RestoreVolume(
                         .backup(volumes, _ -> {});
                 draft.add(backup, pvc, data(volumes, backup, List.of(), savesCurrent));
             }
-            return opened.handOver(draft.plan(cluster.restores().create()));
+            return opened.handOver(draft.plan(cluster.restores().create()).keeping(repository));
         }
     }
 

@@ -146,6 +146,11 @@ public final class NodeVolumes implements VolumeAccess {
     }
 
     @Override
+    public void connect(String node) {
+        hosts.connect(node).mover().prepare();
+    }
+
+    @Override
     public OpenVolume open(KubeObject helperPod, KubeObject pvc, KubeObject volume) {
         NodeHost host = hosts.connect(Pods.node(helperPod.tree()));
         // Machines that were cloned from one image share their machine ID, but only the real node has this Pod.

@@ -20,6 +20,13 @@ public interface VolumeAccess {
     ObjectNode helperPod(List<KubeObject> pvcs, JsonNode model);
 
     /**
+     * Connects to a node, or starts its Job, so that no stopped workload waits for that.
+     *
+     * @throws dev.jangada.problem.Problem if the node cannot be reached
+     */
+    void connect(String node);
+
+    /**
      * Opens a volume on the node of the running helper Pod that mounts it.
      *
      * @throws dev.jangada.problem.Problem if the node cannot be reached, or the volume is not there

@@ -36,6 +36,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
     /** Runs when a volume is half written. */
     volatile Runnable whileWriting = () -> {};
 
+    volatile Runnable whileConnecting = () -> {};
     volatile Runnable whileSavingAhead = () -> {};
 
     /** Sees each helper Pod with the first of its PVCs, and may change it. */
@@ -92,6 +93,11 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                 .put("uid", pvcs.getFirst().uid());
         beforeHelper.accept(pod, pvcs.getFirst());
         return pod;
+    }
+
+    @Override
+    public void connect(String node) {
+        whileConnecting.run();
     }
 
     @Override

@@ -315,6 +315,21 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
+    void nothingIsStoppedIfTheNodeCannotBeReached() {
+        application("unreachable");
+        String pod = pods("unreachable").getFirst().at("/metadata/uid").asText();
+        files.whileConnecting = () -> {
+            throw new Problem(ExitCode.FAILED, RestoreMessage.BECAUSE, "Connection refused");
+        };
+
+        assertThat(reasons(apply(planOverwrite("unreachable"), live))).containsExactly(RestoreMessage.DATA_FAILED);
+
+        assertThat(list("unreachable", "pods"))
+                .map(each -> each.at("/metadata/uid").asText())
+                .containsExactly(pod);
+    }
+
+    @Test
     void anInterruptBeforeTheStopLeavesOnlyTheApplication() {
         application("early");
         Thread restore = Thread.currentThread();

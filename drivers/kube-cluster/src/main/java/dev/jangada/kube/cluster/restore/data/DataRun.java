@@ -145,6 +145,13 @@ public final class DataRun {
         return texts.isEmpty() ? "Pending" : String.join("; ", texts).replaceAll("\\.$", "");
     }
 
+    void connect(String node) {
+        var _ = DataFailure.ofAccess(() -> {
+            access.orElseThrow().connect(node);
+            return node;
+        });
+    }
+
     /** For the work on volumes, by the nodes of their helper Pods. */
     HostWorkers workers() {
         return new HostWorkers(access.map(VolumeAccess::parallelism).orElse(new HostWorkers.Limits(1, 1, 1)));

@@ -141,7 +141,9 @@ final class VolumeOverwriter {
             var _ = startHelper(placement().on(users.node()));
         } catch (DataFailure refused) {
             // A quota has room when the workloads have stopped.
+            return;
         }
+        run.connect(users.node());
     }
 
     boolean savesAhead() {
