@@ -1,5 +1,6 @@
 package dev.jangada.filetree.restore;
 
+import dev.jangada.concurrent.Background;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
@@ -127,15 +128,15 @@ final class RightFiles implements AutoCloseable {
 
     /** Lets the host hash the files. */
     void compare() {
-        areTouchedPlain = touchedFiles > 0 && remote.countPlain(touched) == touchedFiles;
         progress.expect(bytes);
-        try {
+        try (var plain = Background.start(() -> touchedFiles > 0 && remote.countPlain(touched) == touchedFiles)) {
             if (whole.request.length() > 0) {
                 compareWhole();
             }
             if (split.request.length() > 0) {
                 compareSplit();
             }
+            areTouchedPlain = plain.await();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -254,7 +254,8 @@ case $action in
   sums)
     attach ,ro
     confine
-    inside xargs -0 -r sha256sum --zero -- 2>/dev/null
+    # Each line would be an SSH packet of its own. With larger blocks, a slow disk could look stalled.
+    inside xargs -0 -r sha256sum --zero -- 2>/dev/null | dd bs=4k iflag=fullblock status=none
     ;;
   blob-sums)
     attach ,ro

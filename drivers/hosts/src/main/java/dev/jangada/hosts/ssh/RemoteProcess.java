@@ -35,6 +35,9 @@ final class RemoteProcess {
 
     private static final int BUFFER = 32 << 10;
 
+    /** Several packets, because the sender waits for another thread after each buffer. */
+    private static final int INPUT_BUFFER = 128 << 10;
+
     /** The library moves all unread output after each read, so a reader that is behind must take all of it at once. */
     private static final int MAX_OUTPUT_BUFFER = HostClient.WINDOW_BYTES;
 
@@ -186,7 +189,7 @@ final class RemoteProcess {
         if (!dialog.awaitBeginning()) {
             return;
         }
-        byte[] buffer = new byte[BUFFER];
+        byte[] buffer = new byte[INPUT_BUFFER];
         try (InputStream in = command.input().open()) {
             int count = in.read(buffer);
             while (count >= 0 && send(buffer, count)) {
