@@ -491,7 +491,7 @@ public final class Repository implements AutoCloseable {
      * @param root the ID of its root directory
      */
     public SnapshotTree tree(Id root) {
-        return new SnapshotTree(blobs(), readAhead(index.get()), root);
+        return new SnapshotTree(blobs(), root);
     }
 
     /**
@@ -501,7 +501,7 @@ public final class Repository implements AutoCloseable {
      * @param root the ID of its root directory
      */
     public SnapshotTree treeWithReadAhead(Id root) {
-        return new SnapshotTree(readAhead(index.get()), root);
+        return new SnapshotTree(readAhead(index.get()), blobs(), root);
     }
 
     /**

@@ -4,9 +4,11 @@ import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.tar.TarWriter;
+import dev.jangada.repository.read.BlobSequence;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Writes stored entries as a tar archive. */
 final class ArchiveWriter {
@@ -34,7 +36,15 @@ final class ArchiveWriter {
      *
      * @param entries those whose state is {@code SKIPPED} are left out, but can be the target of a hard link
      */
-    void write(Entries entries, OutputStream out) throws IOException {
+    void write(Supplier<Entries> entries, OutputStream out) throws IOException {
+        try (BlobSequence copied = data.open(FileData.written(entries.get()));
+                BlobSequence scanned = data.open(FileData.written(entries.get()).filter(this::isScanned))) {
+            write(entries.get(), copied, scanned, out);
+        }
+    }
+
+    private void write(Entries entries, BlobSequence copied, BlobSequence scanned, OutputStream out)
+            throws IOException {
         var tar = new TarWriter(out);
         var links = new HardLinks();
         for (Entry entry = entries.next(); entry != null; entry = entries.next()) {
@@ -45,7 +55,9 @@ final class ArchiveWriter {
             if (first.isPresent()) {
                 tar.addHardLink(entry, first.get().path());
             } else if (entry.isFile()) {
-                addFile(tar, entry);
+                Entry file = entry;
+                long[] segments = isScanned(file) ? data.exactSegments(file, scanned) : data.segments(file);
+                tar.addFile(file, segments, content -> data.copy(file, copied, segments, content, progress));
             } else {
                 tar.add(entry);
                 // tar assumes that a new private directory has its final mode, although it can inherit the setgid bit,
@@ -58,13 +70,10 @@ final class ArchiveWriter {
         tar.finish();
     }
 
-    private void addFile(TarWriter tar, Entry file) throws IOException {
-        long[] known = data.segments(file);
-        long bytes = FileData.bytes(known);
-        boolean isScanned = findsAllHoles
+    private boolean isScanned(Entry file) {
+        long bytes = FileData.bytes(data.segments(file));
+        return findsAllHoles
                 ? bytes > FileData.BLOCK_BYTES
                 : bytes < file.node().size() && bytes <= MAX_SCANNED_BYTES;
-        long[] segments = isScanned ? data.exactSegments(file) : known;
-        tar.addFile(file, segments, out -> data.copy(file, segments, out, progress));
     }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -289,11 +290,11 @@ final class ChangesAsOwners implements DirectoryChanges {
             }
             for (Turn turn : outermostFirst) {
                 Optional.ofNullable(newDirectories.get(turn))
-                        .ifPresent(entries -> extract(turn.user, archive, withFirstModes(entries.open())));
+                        .ifPresent(entries -> extract(turn.user, archive, () -> withFirstModes(entries.open())));
             }
             files.forEach((owner, entries) -> {
                 if (ownersWithChanges.contains(owner)) {
-                    extract(owner, archive, entries.open());
+                    extract(owner, archive, entries::open);
                     lateModes
                             .getOrDefault(owner, Map.of())
                             .forEach((mode, names) -> as(owner).tryChmod(names, mode));
@@ -301,7 +302,7 @@ final class ChangesAsOwners implements DirectoryChanges {
             });
             for (Turn turn : outermostFirst.reversed()) {
                 Optional.ofNullable(directories.get(turn))
-                        .ifPresent(entries -> extract(turn.user, archive, entries.open()));
+                        .ifPresent(entries -> extract(turn.user, archive, entries::open));
                 chmod(turn, openedBy, directory -> directory.fate == Fate.KEPT, directory -> directory.originalMode);
             }
             return extraction;
@@ -342,7 +343,7 @@ final class ChangesAsOwners implements DirectoryChanges {
                 });
     }
 
-    private void extract(User user, ArchiveWriter archive, Entries entries) {
+    private void extract(User user, ArchiveWriter archive, Supplier<Entries> entries) {
         extraction = extraction.plus(as(user).extract(out -> archive.write(entries, out)));
     }
 

@@ -59,7 +59,7 @@ final class ChangesAsRoot implements DirectoryChanges {
         if (deletesReplaced) {
             remote.delete(replaced);
         }
-        return remote.extract(out -> archive.write(written.open(), out));
+        return remote.extract(out -> archive.write(written::open, out));
     }
 
     @Override

@@ -17,9 +17,11 @@ import dev.jangada.filetree.tar.PosixAcl;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.repository.read.BlobSequence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -274,15 +276,13 @@ final class DirectoryRestore implements AutoCloseable {
     private void requireSpaceWithHoles(long available) {
         long atMost = neededBytes;
         long atLeast = 0;
-        var seen = new HardLinks();
-        Entries entries = wanted.open();
-        for (Entry entry = entries.next();
-                entry != null && atMost > available && atLeast <= available;
-                entry = entries.next()) {
-            if (seen.first(entry, true).isEmpty() && entry.isFile() && entry.state() != Entry.State.SKIPPED) {
-                long exact = blocks(data.exactSegments(entry));
+        try (BlobSequence blobs = data.open(FileData.written(wanted.open()))) {
+            Iterator<Entry> files = FileData.written(wanted.open()).iterator();
+            while (files.hasNext() && atMost > available && atLeast <= available) {
+                Entry file = files.next();
+                long exact = blocks(data.exactSegments(file, blobs));
                 atLeast += exact;
-                atMost -= blocks(data.segments(entry)) - exact;
+                atMost -= blocks(data.segments(file)) - exact;
             }
         }
         if (atMost > available) {

@@ -2,21 +2,21 @@ package dev.jangada.filetree.restore;
 
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.entry.ByteProgress;
+import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.entry.StoredEntries;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
-import dev.jangada.repository.format.Node;
 import dev.jangada.repository.read.BlobReader;
-import dev.jangada.repository.read.SnapshotTree;
+import dev.jangada.repository.read.BlobSequence;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Reads the content of stored files, and finds their holes. The repository has no record of holes: they are zeros. */
 final class FileData {
@@ -25,7 +25,6 @@ final class FileData {
     static final int BLOCK_BYTES = 4 << 10;
 
     private final BlobReader blobs;
-    private final SnapshotTree reader;
 
     /** Receives a range of a file. */
     @FunctionalInterface
@@ -35,8 +34,23 @@ final class FileData {
 
     FileData(StoredTree tree) {
         this.blobs = tree.repository().blobs();
-        // The root of this reader is not used.
-        this.reader = tree.repository().treeWithReadAhead(new Id(0, 0, 0, 0));
+    }
+
+    /** The files whose data a restore writes: those that are not skipped, each under its first name. */
+    static Stream<Entry> written(Entries entries) {
+        var links = new HardLinks();
+        return Stream.iterate(entries.next(), Objects::nonNull, _ -> entries.next())
+                .filter(entry ->
+                        links.first(entry, true).isEmpty() && entry.isFile() && entry.state() != Entry.State.SKIPPED);
+    }
+
+    /** Fetches the data of files ahead. The other methods must read them from the result in this order, and none may be omitted. */
+    BlobSequence open(Stream<Entry> files) {
+        return new BlobSequence(
+                blobs,
+                files.flatMap(file -> file.node().content().stream())
+                        .filter(id -> Pieces.zeroLength(id) == 0)
+                        .iterator());
     }
 
     /**
@@ -61,10 +75,10 @@ final class FileData {
     }
 
     /** Returns the ranges without any block of zeros, by reading the data. */
-    long[] exactSegments(Entry file) {
+    long[] exactSegments(Entry file, BlobSequence from) {
         var segments = new Segments(file.node().size());
         try {
-            readData(file, (position, _, _, length) -> segments.add(position, position + length));
+            readData(file, from, (position, _, _, length) -> segments.add(position, position + length));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -81,8 +95,8 @@ final class FileData {
 
     /** Passes on everything but blocks of zeros. */
     @SuppressWarnings("ReferenceEquality") // The shared array of zeros needs no look.
-    void readData(Entry file, Sink sink) throws IOException {
-        read(file, (position, bytes, _, length) -> {
+    void readData(Entry file, BlobSequence from, Sink sink) throws IOException {
+        read(file, from, (position, bytes, _, length) -> {
             int start = 0;
             for (int at = 0; at < length && bytes != Pieces.ZEROS; ) {
                 int end = (int) Math.min(length, at + BLOCK_BYTES - (position + at) % BLOCK_BYTES);
@@ -98,9 +112,10 @@ final class FileData {
     }
 
     /** Writes some ranges, without anything between them. */
-    void copy(Entry file, long[] segments, OutputStream out, ByteProgress progress) throws IOException {
+    void copy(Entry file, BlobSequence source, long[] segments, OutputStream out, ByteProgress progress)
+            throws IOException {
         int[] next = {0};
-        read(file, (position, bytes, _, length) -> {
+        read(file, source, (position, bytes, _, length) -> {
             long end = position + length;
             for (int i = next[0]; i < segments.length && segments[i] < end; i += 2) {
                 long from = Math.max(segments[i], position);
@@ -112,23 +127,16 @@ final class FileData {
     }
 
     /** Passes on each blob; those that are known to be zeros are not fetched. */
-    private void read(Entry file, Sink sink) throws IOException {
-        Node node = file.node();
-        List<Id> data =
-                node.content().stream().filter(id -> Pieces.zeroLength(id) == 0).toList();
-        try (InputStream in = reader.read(node.withContent(0, data, List.of()))) {
-            long position = 0;
-            byte[] buffer = {};
-            for (Id id : node.content()) {
-                int length = length(id);
-                boolean isZero = Pieces.zeroLength(id) > 0;
-                buffer = isZero || length <= buffer.length ? buffer : new byte[length];
-                if (!isZero && in.readNBytes(buffer, 0, length) < length) {
-                    throw StoredEntries.invalid(file.path());
-                }
-                sink.accept(position, isZero ? Pieces.ZEROS : buffer, 0, length);
-                position += length;
+    private void read(Entry file, BlobSequence from, Sink sink) throws IOException {
+        long position = 0;
+        for (Id id : file.node().content()) {
+            int length = length(id);
+            byte[] bytes = Pieces.zeroLength(id) > 0 ? Pieces.ZEROS : from.next(id);
+            if (bytes.length < length) {
+                throw StoredEntries.invalid(file.path());
             }
+            sink.accept(position, bytes, 0, length);
+            position += length;
         }
     }
 

@@ -14,6 +14,7 @@ import dev.jangada.repository.format.ExtendedAttribute;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.NodeName;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.repository.read.BlobSequence;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -67,12 +68,13 @@ final class LocalExtraction {
                 }
             });
             PrivateFiles.createDirectories(directory);
-            try (var unfinished = UnfinishedDirectory.in(directory)) {
+            try (var unfinished = UnfinishedDirectory.in(directory);
+                    BlobSequence blobs = data.open(FileData.written(selection.entries()))) {
                 Path staged = Files.createDirectory(unfinished.path().resolve("data"));
                 isRoot = Files.getAttribute(staged, "unix:uid").equals(0);
                 Entries entries = selection.entries();
                 for (Entry entry = entries.next(); entry != null; entry = entries.next()) {
-                    create(entry, staged);
+                    create(entry, blobs, staged);
                 }
                 for (Path child : children(staged)) {
                     Files.move(child, directory.resolve(child.getFileName()));
@@ -98,7 +100,7 @@ final class LocalExtraction {
         return UnfinishedDirectory.isUnfinished(path) && Files.exists(path.resolve(UnfinishedDirectory.LOCK));
     }
 
-    private void create(Entry entry, Path root) throws IOException {
+    private void create(Entry entry, BlobSequence blobs, Path root) throws IOException {
         if (entry.path().isRoot()) {
             return;
         }
@@ -114,7 +116,7 @@ final class LocalExtraction {
         } else if (entry.isDirectory()) {
             PrivateFiles.createDirectory(path);
         } else if (entry.isFile()) {
-            write(entry, path);
+            write(entry, blobs, path);
             setMetadata(entry, path);
         } else {
             Files.createSymbolicLink(path, path(NodeName.bytes(entry.node().linkTarget())));
@@ -122,9 +124,9 @@ final class LocalExtraction {
         }
     }
 
-    private void write(Entry file, Path path) throws IOException {
+    private void write(Entry file, BlobSequence blobs, Path path) throws IOException {
         try (FileChannel channel = PrivateFiles.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            data.readData(file, (position, bytes, offset, length) -> {
+            data.readData(file, blobs, (position, bytes, offset, length) -> {
                 for (ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length); rest.hasRemaining(); ) {
                     channel.write(rest, position + length - rest.remaining());
                 }

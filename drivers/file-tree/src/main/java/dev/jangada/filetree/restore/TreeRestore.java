@@ -15,10 +15,12 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.repository.read.BlobSequence;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Restores a stored tree, or some of its paths. Paths keep their place: {@code a/b} is written to {@code TARGET/a/b}. An interrupt cancels a
@@ -117,7 +119,9 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
         }
         var progress = new ByteProgress(transfer.progress());
         progress.expect(size);
-        device.overwrite(size, out -> data.copy(image, new long[] {0, size}, out, progress));
+        try (BlobSequence blobs = data.open(Stream.of(image))) {
+            device.overwrite(size, out -> data.copy(image, blobs, new long[] {0, size}, out, progress));
+        }
         return new RestoredTree(1, size, 1, size, 0, PathSample.NONE, PathSample.NONE, PathSample.NONE);
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.repository.read;
 
+import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
@@ -28,9 +29,12 @@ import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +45,11 @@ public final class BlobReader {
 
     /** Longer blobs, which only directories with many files have, are decompressed as a stream. */
     private static final int MAX_DECOMPRESSED_BYTES = 8 << 20;
+
+    /** Blobs with no more than this between them are fetched in one request. */
+    private static final int MAX_GAP_BYTES = 64 << 10;
+
+    private static final int MAX_RANGE_BYTES = 8 << 20;
 
     private final Backend backend;
     private final EncryptionKey key;
@@ -61,11 +70,6 @@ public final class BlobReader {
         this.key = key;
         this.index = index;
         this.newer = newer;
-    }
-
-    /** Returns how many blobs to fetch in parallel. */
-    int connections() {
-        return backend.connections();
     }
 
     /**
@@ -96,6 +100,58 @@ public final class BlobReader {
      */
     public byte[] load(Blob blob) {
         return load(blob, (packed, bytes) -> decode(packed, bytes, 0, key));
+    }
+
+    /** Loads data blobs with few requests. Those that are missing or damaged are not in the result, and {@link #load} says why. */
+    Map<Id, byte[]> loadIntact(List<Id> ids) {
+        var contents = new HashMap<Id, byte[]>();
+        Workers.inOrder(neighbours(ids), backend.connections(), this::loadRange, contents::putAll);
+        return contents;
+    }
+
+    /** Groups blobs that are close to each other in a pack. */
+    private List<List<BlobLocation>> neighbours(List<Id> ids) {
+        var groups = new ArrayList<List<BlobLocation>>();
+        ids.stream()
+                .distinct()
+                .flatMap(id -> intactFirst(index.find(Blob.data(id))).stream().limit(1))
+                .sorted(Comparator.comparing(BlobLocation::pack)
+                        .thenComparingLong(place -> place.packed().offset()))
+                .forEach(place -> {
+                    if (groups.isEmpty() || !follows(place, groups.getLast())) {
+                        groups.add(new ArrayList<>());
+                    }
+                    groups.getLast().add(place);
+                });
+        return groups;
+    }
+
+    private static boolean follows(BlobLocation place, List<BlobLocation> group) {
+        return place.pack().equals(group.getLast().pack())
+                && place.packed().offset() - end(group.getLast()) <= MAX_GAP_BYTES
+                && end(place) - group.getFirst().packed().offset() <= MAX_RANGE_BYTES;
+    }
+
+    private static long end(BlobLocation place) {
+        return (long) place.packed().offset() + place.packed().length();
+    }
+
+    private Map<Id, byte[]> loadRange(List<BlobLocation> group) {
+        var contents = new HashMap<Id, byte[]>();
+        long start = group.getFirst().packed().offset();
+        var pack = new Handle(FileKind.PACK, group.getFirst().pack().toString(), false);
+        try {
+            byte[] range = backend.load(pack, start, (int) (end(group.getLast()) - start));
+            for (BlobLocation place : group) {
+                PackedBlob packed = place.packed();
+                contents.put(packed.blob().id(), decode(packed, range, (int) (packed.offset() - start), key));
+            }
+        } catch (MalformedException | MissingFileException | TruncatedFileException loadedAlone) {
+            return contents;
+        } catch (Problem e) {
+            var _ = DamageReason.ofOrThrow(e);
+        }
+        return contents;
     }
 
     private <T> T load(Blob blob, Decoder<T> decoder) {

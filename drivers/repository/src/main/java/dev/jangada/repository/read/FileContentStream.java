@@ -1,34 +1,28 @@
 package dev.jangada.repository.read;
 
-import dev.jangada.concurrent.Workers;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** A stream over the content of a file. Up to four blobs of at most 8 MiB are fetched in advance. */
+/** A stream over the content of a file. */
 final class FileContentStream extends InputStream {
 
-    private static final int AHEAD = 4;
-
-    private final BlobReader blobs;
     private final Iterator<Id> left;
-    private final int ahead;
-    private final Deque<CompletableFuture<byte[]>> fetched = new ArrayDeque<>();
+    private final BlobSequence sequence;
+    private final Function<Id, byte[]> loader;
     private byte[] current = {};
     private int at;
 
     FileContentStream(BlobReader blobs, List<Id> content) {
-        this.blobs = blobs;
         this.left = content.iterator();
-        this.ahead = Math.min(AHEAD, blobs.connections());
+        this.sequence = new BlobSequence(blobs, content.iterator());
+        // Most files have one blob, which needs no other thread.
+        this.loader = content.size() == 1 ? id -> blobs.load(Blob.data(id)) : sequence::next;
     }
 
     @Override
@@ -58,7 +52,7 @@ final class FileContentStream extends InputStream {
             if (next == null) {
                 return new byte[0];
             }
-            if (fetched.isEmpty() && !left.hasNext()) {
+            if (!left.hasNext()) {
                 return next;
             }
             current = next;
@@ -81,41 +75,12 @@ final class FileContentStream extends InputStream {
     }
 
     /** Returns the next blob, null at the end. */
-    byte @org.jspecify.annotations.Nullable [] next() {
-        if (fetched.isEmpty() && left.hasNext()) {
-            Id id = left.next();
-            fetchAhead();
-            return blobs.load(Blob.data(id));
-        }
-        CompletableFuture<byte[]> first = fetched.poll();
-        fetchAhead();
-        return first == null ? null : await(first);
+    byte @Nullable [] next() {
+        return left.hasNext() ? loader.apply(left.next()) : null;
     }
 
-    private void fetchAhead() {
-        while (fetched.size() < ahead && left.hasNext()) {
-            Blob blob = Blob.data(left.next());
-            var result = new CompletableFuture<byte[]>();
-            fetched.add(result);
-            Thread.startVirtualThread(() -> {
-                try {
-                    result.complete(blobs.load(blob));
-                } catch (RuntimeException | Error e) {
-                    result.completeExceptionally(e);
-                }
-            });
-        }
-    }
-
-    private static byte[] await(CompletableFuture<byte[]> blob) {
-        try {
-            return blob.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while reading");
-        } catch (ExecutionException e) {
-            Workers.throwIfAny(e.getCause());
-            throw new IllegalStateException(e);
-        }
+    @Override
+    public void close() {
+        sequence.close();
     }
 }

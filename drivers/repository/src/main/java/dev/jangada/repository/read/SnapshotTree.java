@@ -21,13 +21,8 @@ import java.util.function.Consumer;
  */
 public final class SnapshotTree {
 
-    /**
-     * Files with more blobs than this are read with read-ahead, because their blobs are next to each other in the pack.
-     */
-    private static final int FEW = 8;
-
     private final BlobReader blobs;
-    private final BlobReader ahead;
+    private final BlobReader exact;
     private final Id root;
 
     /** Creates a reader for the files below a root. */
@@ -38,11 +33,11 @@ public final class SnapshotTree {
     /**
      * Creates a reader for the files below a root.
      *
-     * @param ahead a reader with read-ahead, for files with many blobs
+     * @param exact a reader without read-ahead, for files with several blobs
      */
-    public SnapshotTree(BlobReader blobs, BlobReader ahead, Id root) {
+    public SnapshotTree(BlobReader blobs, BlobReader exact, Id root) {
         this.blobs = blobs;
-        this.ahead = ahead;
+        this.exact = exact;
         this.root = root;
     }
 
@@ -118,14 +113,15 @@ public final class SnapshotTree {
     }
 
     private FileContentStream content(Node file) {
-        return new FileContentStream(file.content().size() > FEW ? ahead : blobs, file.content());
+        return new FileContentStream(file.content().size() > 1 ? exact : blobs, file.content());
     }
 
     /** Copies a file to a stream. */
     public void copy(Node file, OutputStream out) throws IOException {
-        FileContentStream content = content(file);
-        for (byte[] blob = content.next(); blob != null; blob = content.next()) {
-            out.write(blob);
+        try (FileContentStream content = content(file)) {
+            for (byte[] blob = content.next(); blob != null; blob = content.next()) {
+                out.write(blob);
+            }
         }
     }
 
