@@ -44,7 +44,7 @@ record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
                     s3,
                     "kubeconfig: '%s', inventory: '%s'"
                             .formatted(lab.cluster().kubeconfig(), lab.cluster().inventory()),
-                    "transport: ssh");
+                    VolumeScaleBench.JOBS);
             new OutageBench(lab, user, megabytes * 1_000_000L).measure();
         } finally {
             Fillings.delete(folder);
@@ -71,9 +71,9 @@ record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
                 Median.megabytes((double) volumeBytes),
                 Median.megabytes((double) VolumeScaleBench.LINK_BYTES_PER_SECOND),
                 "|---".repeat(5));
-        row("SSH", VOLUMES);
-        user.setVolumes(VolumeScaleBench.JOBS);
         row("Jobs", Math.ceilDiv(VOLUMES, nodes.size()));
+        user.setVolumes("transport: ssh");
+        row("SSH", VOLUMES);
     }
 
     private void row(String transport, int volumesOnBusiestLink) {
@@ -82,7 +82,7 @@ record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
         var _ = inVolumes("rm -r ./*; sync");
 
         Instant start = Instant.now();
-        var _ = user.run("volumes", "restore", "--lost", "--from=backup:latest", "--yes");
+        var _ = user.run("volumes", "restore", "--lost", "--storage-class=local-path", "--from=backup:latest", "--yes");
         Instant first = awaitPods();
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1e3;
 
