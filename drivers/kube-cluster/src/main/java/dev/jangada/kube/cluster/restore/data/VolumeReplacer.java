@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.HostWorkers;
+import dev.jangada.concurrent.Workers;
 import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Outcome;
@@ -21,14 +22,15 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,6 +41,8 @@ import java.util.stream.Stream;
  * stopped. Every step can be repeated. See {@code docs/design/volume-restore.md}.
  */
 public final class VolumeReplacer {
+
+    private static final int PARALLEL_PVCS = 8;
 
     private final DataRun run;
     private final TargetObjects objects;
@@ -109,20 +113,21 @@ public final class VolumeReplacer {
         var probed = new ArrayList<Part>();
         forEach(all, part -> {
             if (part.needsProbe()) {
-                part.inPlace.prepare();
                 probed.add(part);
             }
         });
+        inParallel(probed, part -> part.inPlace.prepare());
         var stopping = new ArrayList<Part>();
         forEach(all, part -> {
             if (losesVolume(part)) {
                 requireNotMovedInUse(part);
-                part.inPlace.findUsers();
-                part.inPlace.stop();
                 stopping.add(part);
             }
         });
-        forEach(stopping, part -> part.inPlace.awaitStopped());
+        inParallel(stopping, part -> part.inPlace.findUsers());
+        // One at a time, because the PVCs of a StatefulSet all write to it.
+        forEach(stopping, part -> part.inPlace.stop());
+        inParallel(stopping, part -> part.inPlace.awaitStopped());
         requireWorkingClasses(probed);
         probe(probed);
         var waiting = new ReservedVolumes(objects.target().source());
@@ -169,6 +174,11 @@ public final class VolumeReplacer {
         }
     }
 
+    /** The same for a step that mostly waits for the API server. */
+    private void inParallel(List<Part> parts, Consumer<Part> step) {
+        Workers.forEach(parts, PARALLEL_PVCS, part -> forEach(List.of(part), step));
+    }
+
     private void requireWorkingClasses(List<Part> parts) {
         var working = new HashSet<>(Set.of(""));
         var broken = new HashMap<String, DataFailure>();
@@ -195,8 +205,8 @@ public final class VolumeReplacer {
 
     /** Finishes the parts whose volumes can be mounted. Those that stay open are lost. */
     private void probe(List<Part> parts) {
-        var helpers = new LinkedHashMap<Part, ObjectKey>();
-        forEach(parts, part -> {
+        var helpers = new ConcurrentSkipListMap<Part, ObjectKey>(Comparator.comparingInt(part -> part.number));
+        inParallel(parts, part -> {
             KubeObject pvc = part.inPlace.pvc();
             if (!probes.isGone(pvc)) {
                 helpers.put(part, part.inPlace.startHelper());
