@@ -44,6 +44,7 @@ public final class DataRun {
     final JournalWriter journal;
     final RestoreListener listener;
     final Duration patience;
+    final WantedPvcs wanted;
     private final Optional<VolumeAccess> access;
     private final AtomicLong expectedBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -65,6 +66,7 @@ public final class DataRun {
             Duration patience) {
         this.id = id;
         this.objects = new TargetObjects(target, requests);
+        this.wanted = new WantedPvcs(target.source());
         this.access = access;
         this.journal = journal;
         this.listener = listener;

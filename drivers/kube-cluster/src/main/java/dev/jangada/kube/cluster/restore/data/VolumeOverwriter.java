@@ -36,8 +36,6 @@ import java.util.stream.Stream;
 /** The steps with which {@link SetOverwriter} writes backed-up files into the volume of one existing PVC. Each can be repeated. */
 final class VolumeOverwriter {
 
-    private static final Duration BETWEEN_POD_CHECKS = Duration.ofSeconds(1);
-
     /** The volume is on the node already, so its helper Pod starts in seconds. */
     private static final Duration MOUNT_AHEAD_TIMEOUT = Duration.ofSeconds(15);
 
@@ -398,10 +396,12 @@ final class VolumeOverwriter {
     /** Runs work on another thread, and interrupts it as soon as a Pod wants one of the PVCs. */
     private void whileUnused(KubeObject helper, Runnable work) {
         Runnable check = () -> {
-            requireUnused();
+            if (run.wanted.hasAny(set)) {
+                requireUnused();
+            }
             run.requireRunning(helper);
         };
-        new Watched(BETWEEN_POD_CHECKS, check).run(work);
+        new Watched(WantedPvcs.CHECK_INTERVAL, check).run(work);
         requireUnused();
     }
 

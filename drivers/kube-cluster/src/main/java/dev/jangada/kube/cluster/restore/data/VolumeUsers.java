@@ -88,9 +88,11 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
                 cluster,
                 PodTemplates.POD,
                 pvcs.getFirst().namespace(),
-                pod -> pvcs.stream().anyMatch(pvc -> PodTemplates.mounts(pod.tree(), pvc.name()))
-                        && !PodTemplates.hasEnded(pod.tree())
-                        && !DataMarks.isHelper(pod));
+                pod -> pvcs.stream().anyMatch(pvc -> PodTemplates.mounts(pod.tree(), pvc.name())) && isUser(pod));
+    }
+
+    static boolean isUser(KubeObject pod) {
+        return !PodTemplates.hasEnded(pod.tree()) && !DataMarks.isHelper(pod);
     }
 
     static boolean isFinishedJob(JsonNode workload) {
