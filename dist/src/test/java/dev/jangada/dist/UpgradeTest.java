@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.S3Gateway;
+import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,6 +131,58 @@ final class UpgradeTest {
             State first = states.getFirst();
             assertRestores(new State(first.source() + " -r second", first.order(), first.files()));
         }
+    }
+
+    @Test
+    void aHostWithPausesAndDrillsOfWorkloadsIsUpgradedFromVersion11() throws IOException {
+        node1.installPackage(Parts.path("jangada-913e709a1"));
+        node1.must("mkdir -p /srv/copy");
+        backups.configure(lab.cluster(), """
+                volumes: {pause: true, databaseCommands: true}
+                drill: {every: always, workloads: true}
+                retention: {keepLast: 20}
+                copies: [{name: second, url: /srv/copy}]
+                """);
+        backups.jangada("repository init -r second");
+        lab.installPostgres();
+        var billing = new Postgres(lab, "billing");
+        billing.create("local-path");
+        billing.startLoad();
+        // A common pause would stop this quiet Pod together with the database.
+        lab.apply("billing", SetupTest.SHOP);
+        var _ = lab.awaitReady("billing", "web-0");
+        lab.exec("billing", "web-0", "echo paid >/data/receipt");
+        long ordersBefore = billing.orders();
+
+        upgradeAfterTwoDays();
+
+        for (State state :
+                states.stream().filter(state -> !state.source().contains("@")).toList()) {
+            JsonNode volumes = json(backups.jangada(
+                            "backup show -o json " + state.source().replace("backup:", "")))
+                    .path("volumes");
+            assertThat(volumes.path("stored")
+                            .valueStream()
+                            .filter(volume ->
+                                    volume.path("consistency").asText().equals("paused"))
+                            .map(volume -> volume.path("name").asText()))
+                    .as("%s", volumes)
+                    .containsExactly(Postgres.CLAIM);
+            assertThat(volumes.has("images")).isFalse();
+        }
+        assertThat(backups.jangada("status --timeout 120s"))
+                .containsPattern("second copy +on")
+                .containsPattern("drill +on");
+        assertThat(node1.must("touch /var/log/notifications; cat /var/log/notifications"))
+                .isEmpty();
+        backups.jangada("repository check --read-data");
+        backups.jangada("repository check --read-data -r second");
+        states.forEach(this::assertRestores);
+
+        lab.deleteNamespace("billing");
+        backups.jangada(
+                "restore -n billing --yes -r second --from " + states.getFirst().source());
+        assertThat(billing.ordersOnceRunning()).isGreaterThanOrEqualTo(ordersBefore);
     }
 
     /** Ends with the first day of this release. */
