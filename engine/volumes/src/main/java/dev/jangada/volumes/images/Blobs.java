@@ -15,7 +15,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -139,7 +138,7 @@ final class Blobs {
         if (size > needed.size().orElse(MAX_DOCUMENT_BYTES)) {
             throw new IOException("too large: " + needed.file());
         }
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Id.sha256();
         var ids = new ArrayList<Id>();
         var document = new ByteArrayOutputStream();
         Chunks chunks = writer.chunks(exactly(size, stream), Chunking.CONTENT);
@@ -191,13 +190,5 @@ final class Blobs {
                 return count;
             }
         };
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

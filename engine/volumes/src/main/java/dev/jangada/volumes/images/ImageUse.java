@@ -64,7 +64,7 @@ public record ImageUse(boolean isForInstallation, boolean mayPull, List<String> 
                 .filter(owner -> PodTemplates.WORKLOADS.contains(owner.groupKind()))
                 .isPresent();
         // Old ReplicaSets name images that nothing runs. The Pods of a rollout name their own.
-        if (isPod ? PodTemplates.hasEnded(tree) : (isOfWorkload || hasFinished(tree))) {
+        if (isPod ? PodTemplates.hasEnded(tree) : (isOfWorkload || PodTemplates.hasFinished(tree))) {
             return;
         }
         boolean isStatic = tree.at("/metadata/annotations").has("kubernetes.io/config.mirror");
@@ -83,13 +83,6 @@ public record ImageUse(boolean isForInstallation, boolean mayPull, List<String> 
                 .forEach(container -> use.accept(container.path("image"), container.path("imagePullPolicy")));
         template.at("/spec/volumes")
                 .forEach(volume -> use.accept(volume.at("/image/reference"), volume.at("/image/pullPolicy")));
-    }
-
-    private static boolean hasFinished(JsonNode job) {
-        return job.at("/status/conditions")
-                .valueStream()
-                .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
-                        && condition.path("status").asText().equals("True"));
     }
 
     ImageUse and(ImageUse other) {

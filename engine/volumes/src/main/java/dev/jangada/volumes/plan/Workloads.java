@@ -91,11 +91,7 @@ final class Workloads {
 
     /** Whether a Pod or Job will never run again. */
     static boolean hasEnded(JsonNode object) {
-        return PodTemplates.hasEnded(object)
-                || object.at("/status/conditions")
-                        .valueStream()
-                        .anyMatch(each -> each.path("type").asText().matches("Complete|Failed")
-                                && each.path("status").asText().equals("True"));
+        return PodTemplates.hasEnded(object) || PodTemplates.hasFinished(object);
     }
 
     /** The Pods that use a PVC, or wait for it. */

@@ -120,4 +120,12 @@ public final class PodTemplates {
         String phase = pod.at("/status/phase").asText();
         return phase.equals("Succeeded") || phase.equals("Failed");
     }
+
+    /** Whether a Job has completed or failed. */
+    public static boolean hasFinished(JsonNode job) {
+        return job.at("/status/conditions")
+                .valueStream()
+                .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
+                        && condition.path("status").asText().equals("True"));
+    }
 }

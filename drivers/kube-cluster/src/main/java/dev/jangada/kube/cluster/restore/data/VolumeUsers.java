@@ -96,11 +96,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     static boolean isFinishedJob(JsonNode workload) {
-        return workload.path("kind").asText().equals("Job")
-                && workload.at("/status/conditions")
-                        .valueStream()
-                        .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
-                                && condition.path("status").asText().equals("True"));
+        return workload.path("kind").asText().equals("Job") && PodTemplates.hasFinished(workload);
     }
 
     /** Why the users cannot be stopped and started again: a Pod has no controller or one that is not built in, or it owns the PVC. */
