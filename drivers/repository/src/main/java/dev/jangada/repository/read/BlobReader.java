@@ -49,8 +49,6 @@ public final class BlobReader {
     /** Blobs with no more than this between them are fetched in one request. */
     private static final int MAX_GAP_BYTES = 64 << 10;
 
-    private static final int MAX_RANGE_BYTES = 8 << 20;
-
     private final Backend backend;
     private final EncryptionKey key;
     private final MasterIndex index;
@@ -109,31 +107,35 @@ public final class BlobReader {
         return contents;
     }
 
-    /** Groups blobs that are close to each other in a pack. */
+    /** Groups blobs that are close to each other in a pack. The gaps in a group are hardly larger than its blobs. */
     private List<List<BlobLocation>> neighbours(List<Id> ids) {
-        var groups = new ArrayList<List<BlobLocation>>();
-        ids.stream()
+        List<BlobLocation> places = ids.stream()
                 .distinct()
                 .flatMap(id -> intactFirst(index.find(Blob.data(id))).stream().limit(1))
                 .sorted(Comparator.comparing(BlobLocation::pack)
                         .thenComparingLong(place -> place.packed().offset()))
-                .forEach(place -> {
-                    if (groups.isEmpty() || !follows(place, groups.getLast())) {
-                        groups.add(new ArrayList<>());
-                    }
-                    groups.getLast().add(place);
-                });
+                .toList();
+        var groups = new ArrayList<List<BlobLocation>>();
+        long allowedGap = 0;
+        for (BlobLocation place : places) {
+            boolean isSamePack =
+                    !groups.isEmpty() && groups.getLast().getLast().pack().equals(place.pack());
+            long gap =
+                    isSamePack ? place.packed().offset() - end(groups.getLast().getLast()) : Long.MAX_VALUE;
+            if (gap > Math.min(MAX_GAP_BYTES, allowedGap)) {
+                groups.add(new ArrayList<>());
+                allowedGap = MAX_GAP_BYTES;
+            } else {
+                allowedGap -= gap;
+            }
+            allowedGap += place.packed().length();
+            groups.getLast().add(place);
+        }
         return groups;
     }
 
-    private static boolean follows(BlobLocation place, List<BlobLocation> group) {
-        return place.pack().equals(group.getLast().pack())
-                && place.packed().offset() - end(group.getLast()) <= MAX_GAP_BYTES
-                && end(place) - group.getFirst().packed().offset() <= MAX_RANGE_BYTES;
-    }
-
     private static long end(BlobLocation place) {
-        return (long) place.packed().offset() + place.packed().length();
+        return place.packed().offset() + place.packed().length();
     }
 
     private Map<Id, byte[]> loadRange(List<BlobLocation> group) {

@@ -111,6 +111,24 @@ final class BlobSequenceTest {
     }
 
     @Test
+    void scatteredFilesDoNotBringAWholePackIntoMemory() {
+        List<byte[]> all = noise(1500, 4000);
+        try (Repository repository = Play.init(place)) {
+            var _ = store(repository, all);
+        }
+        List<byte[]> files =
+                IntStream.range(0, 150).mapToObj(i -> all.get(10 * i)).toList();
+
+        try (Repository repository = open(bytes -> {
+                    assertThat(bytes.length).isLessThan(2 * files.size() * 4100 + (64 << 10));
+                    return bytes;
+                });
+                BlobSequence blobs = sequence(repository, files)) {
+            files.forEach(file -> assertThat(blobs.next(Id.of(file))).isEqualTo(file));
+        }
+    }
+
+    @Test
     void aDamagedBlobFailsAloneAndInItsTurn() {
         List<byte[]> files = List.of(
                 noise(1, 1000).getFirst(),
