@@ -163,6 +163,19 @@ abstract class VolumeDataTarget extends RestoreTarget {
         return volumeOf(namespace, name);
     }
 
+    /** Creates a PVC with a volume that was set up by hand, and has no files. */
+    void bindTo(String namespace, String name, String source) {
+        String volume = namespace + "-" + name;
+        post(Made.yaml(
+                "{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s}, spec: {storageClassName: '', accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, %s}}",
+                volume, source));
+        ObjectNode pvc = claim(namespace, name, "");
+        pvc.withObjectProperty("spec").put("volumeName", volume);
+        pvc.withObjectProperty("metadata").remove("annotations");
+        post(pvc);
+        until(() -> live(pvc).at("/status/phase").asText().equals("Bound"), name + " is bound");
+    }
+
     static String setPath(String namespace) {
         return "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/db";
     }

@@ -13,6 +13,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.lab.Standalone;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -315,18 +316,52 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    void nothingIsStoppedIfTheNodeCannotBeReached() {
-        application("unreachable");
+    void aNodeThatCannotBeReachedFailsOnlyItsOwnVolumesAndStopsNothing() {
+        String disk = application("attachable");
+        post(Made.namespace("unreachable"));
+        bindTo("unreachable", "data-db-0", "hostPath: {path: /unreachable}");
+        post(statefulSet("unreachable", 1, "data"));
+        awaitRunning("unreachable", 1);
         String pod = pods("unreachable").getFirst().at("/metadata/uid").asText();
         files.whileConnecting = () -> {
             throw new Problem(ExitCode.FAILED, RestoreMessage.BECAUSE, "Connection refused");
         };
 
         assertThat(reasons(apply(planOverwrite("unreachable"), live))).containsExactly(RestoreMessage.DATA_FAILED);
+        assertThat(apply(planOverwrite("attachable"), live).failures()).isEmpty();
 
         assertThat(list("unreachable", "pods"))
                 .map(each -> each.at("/metadata/uid").asText())
                 .containsExactly(pod);
+        assertThat(files.contents).containsEntry(disk, FakeVolumes.BACKED_UP);
+    }
+
+    @Test
+    void aPodThatCannotStartEndsTheEarlySaveAndALostHelperPodIsReplaced() {
+        List<String> volumes = replicatedApplication("rollout");
+        var saves = new AtomicInteger();
+        files.whileSavingAhead = () -> {
+            saves.incrementAndGet();
+            api.patch(
+                    "/apis/apps/v1/namespaces/rollout/deployments/web",
+                    Made.yaml("{spec: {template: {spec: {nodeSelector: {disk: attached}}}}}"));
+            // Only an interrupt ends this save.
+            Backoff.sleep(Duration.ofHours(1));
+        };
+        files.whileWriting = () -> {
+            files.whileWriting = () -> {};
+            list("rollout", "pods").stream()
+                    .filter(helper -> helper.findValuesAsText("claimName").contains("uploads"))
+                    .forEach(helper -> api.delete("/api/v1/namespaces/rollout/pods/"
+                            + helper.at("/metadata/name").asText()));
+            api.patch("/api/v1/nodes/fake-0", Made.yaml("{metadata: {labels: {disk: attached}}}"));
+        };
+
+        assertThat(apply(planOverwrite("rollout", SET, List.of()), live).failures())
+                .isEmpty();
+
+        assertThat(saves).hasValue(1);
+        assertThat(volumes).map(files.contents::get).containsOnly(FakeVolumes.BACKED_UP);
     }
 
     @Test

@@ -171,6 +171,32 @@ final class VolumeReplaceTest extends VolumeDataTarget {
     }
 
     @Test
+    void twoVolumesOfOneExportAreFilledOnce() {
+        post(Made.namespace("export"));
+        Stream.of("data-db-0", "data-db-1").forEach(pvc -> bindTo("export", pvc, "nfs: {server: nas, path: /export}"));
+        post(statefulSet("export", 2, "data"));
+        awaitRunning("export", 2);
+        var writes = new AtomicInteger();
+        files.whileWriting = () -> {
+            writes.incrementAndGet();
+            until(
+                    () -> list("export", "pods").stream()
+                                    .filter(pod ->
+                                            pod.at("/status/phase").asText().equals("Running"))
+                                    .count()
+                            == 2,
+                    "both are mounted");
+        };
+
+        RestoreReport report = replace(plan(live, Optional.empty(), "export"));
+
+        assertThat(report.failures()).isEmpty();
+        assertThat(writes).hasValue(1);
+        assertThat(DataResult.of(report).kept()).hasSize(1);
+        awaitRunning("export", 2);
+    }
+
+    @Test
     void aPodWithALostAndASurvivingVolumeStartsOnlyAfterAResume() {
         post(Made.namespace("mixed"));
         List<String> old = Stream.of("data-db-0", "data-db-1", "wal-db-0", "wal-db-1")

@@ -106,6 +106,16 @@ final class MountProbes {
         return isEmpty.get();
     }
 
+    /** Whether another volume reaches the files of a mounted one. */
+    boolean sharesFiles(KubeObject helper, KubeObject pvc) {
+        return objects.volume(DataMarks.volumeName(pvc))
+                .map(volume -> new SharedStorage(objects.target().source()).of(volume, List.of(), DataRun.node(helper)))
+                .filter(others -> others.obstacle().isPresent()
+                        || others.sharers().stream()
+                                .anyMatch(sharer -> sharer.object().groupKind().equals(RestoredKinds.PVC)))
+                .isPresent();
+    }
+
     /** Whether no Pod can even try to mount the volume of a PVC, because the cluster lacks its object or its node. */
     boolean isGone(KubeObject pvc) {
         Optional<ObjectNode> volume = objects.volume(DataMarks.volumeName(pvc)).map(KubeObject::tree);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Overwrites existing PVCs of one namespace in one stop of their workloads. None starts before all volumes are written, because a restored
@@ -52,12 +53,13 @@ public final class SetOverwriter {
 
     private void overwrite(List<VolumeOverwriter> pending) {
         untilFailure(pending, VolumeOverwriter::prepare);
-        workAhead(pending);
+        // A Pod on incomplete data must stop at once.
+        if (all(pending, VolumeOverwriter::isComplete)) {
+            workAhead(pending);
+        }
         untilFailure(pending, VolumeOverwriter::stop);
         untilFailure(pending, VolumeOverwriter::awaitStopped);
-        var mounted = new ArrayList<Boolean>();
-        untilFailure(pending, volume -> mounted.add(volume.isMountedAhead()));
-        boolean oneAtATime = mounted.contains(false);
+        boolean oneAtATime = !all(pending, VolumeOverwriter::isMountedAhead);
         if (oneAtATime) {
             // A quota or a node may allow only one helper Pod, and a killed run has left one.
             untilFailure(pending, VolumeOverwriter::unmount);
@@ -74,30 +76,38 @@ public final class SetOverwriter {
 
     /** Does what need not wait for the stop. */
     private void workAhead(List<VolumeOverwriter> pending) {
-        var saved = new ArrayList<VolumeOverwriter>();
         try {
             untilFailure(pending, VolumeOverwriter::mountAhead);
+            var saved = new ArrayList<VolumeOverwriter>();
             untilFailure(pending, volume -> {
                 if (volume.savesAhead()) {
                     volume.saveAhead();
                     saved.add(volume);
                 }
             });
+            if (!saved.isEmpty()) {
+                // That can take hours, in which Pods come and go.
+                untilFailure(pending, VolumeOverwriter::prepare);
+            }
         } catch (RuntimeException e) {
             // The applications still run, and a helper Pod would keep their disks on its node.
-            if (Thread.interrupted()) {
-                try {
-                    pending.forEach(volume -> attempt(volume, VolumeOverwriter::dropHelper));
-                } finally {
-                    Thread.currentThread().interrupt();
-                }
+            boolean isInterrupted = Thread.interrupted();
+            try {
+                pending.forEach(VolumeOverwriter::dropHelper);
+            } catch (RuntimeException second) {
+                e.addSuppressed(second);
+            }
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
             }
             throw e;
         }
-        if (!saved.isEmpty()) {
-            // That can take hours, in which Pods come and go.
-            untilFailure(pending, VolumeOverwriter::prepare);
-        }
+    }
+
+    private boolean all(List<VolumeOverwriter> some, Predicate<VolumeOverwriter> test) {
+        var results = new ArrayList<Boolean>();
+        untilFailure(some, volume -> results.add(test.test(volume)));
+        return !results.contains(false);
     }
 
     private void untilFailure(List<VolumeOverwriter> some, Consumer<VolumeOverwriter> step) {

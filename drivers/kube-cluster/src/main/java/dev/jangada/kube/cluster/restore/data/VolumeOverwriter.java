@@ -18,6 +18,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.cluster.storage.StorageLocation;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -141,13 +142,31 @@ final class VolumeOverwriter {
             // A quota has room when the workloads have stopped.
             return;
         }
-        run.connect(users.node());
+        try {
+            run.connect(users.node());
+        } catch (DataFailure unreachable) {
+            dropHelper();
+            if (objects.volume(DataMarks.volumeName(pvc()))
+                    .flatMap(volume -> StorageLocation.of(volume.tree().path("spec")))
+                    .filter(StorageLocation::isOnNode)
+                    .isPresent()) {
+                // No other node has these files, so a stop would be for nothing.
+                throw unreachable;
+            }
+        }
+    }
+
+    boolean isComplete() {
+        return DataMarks.incompleteSince(pvc()).isEmpty();
     }
 
     boolean savesAhead() {
-        return ownHelper.isPresent()
-                && data.savesCurrent()
-                && DataMarks.incompleteSince(pvc()).isEmpty();
+        return ownHelper.isPresent() && data.savesCurrent() && allPodsRun();
+    }
+
+    /** A Pod that has moved to another node waits for the disk that a helper Pod holds. Then the application is down already. */
+    private boolean allPodsRun() {
+        return VolumeUsers.pods(cluster, set).stream().allMatch(DataRun::isRunning);
     }
 
     /** Tries to save most of the current files while their Pods still run. */
@@ -163,7 +182,7 @@ final class VolumeOverwriter {
         try {
             helperPod()
                     .filter(DataRun::isRunning)
-                    .ifPresent(helper -> Watched.by(() -> run.requireRunning(helper))
+                    .ifPresent(helper -> Watched.by(() -> requireUndisturbed(helper))
                             .run(() -> run.withFiles(
                                     helper,
                                     pvc(),
@@ -171,6 +190,13 @@ final class VolumeOverwriter {
         } catch (DataFailure failure) {
             // Files in use may be the cause. Any other is reported when the rest is saved.
             System.getLogger(VolumeOverwriter.class.getName()).log(System.Logger.Level.DEBUG, "saving ahead", failure);
+        }
+    }
+
+    private void requireUndisturbed(KubeObject helper) {
+        run.requireRunning(helper);
+        if (!allPodsRun()) {
+            throw new DataFailure(RestoreMessage.DRIFTED);
         }
     }
 
@@ -200,7 +226,7 @@ final class VolumeOverwriter {
         KubeObject helper = mount();
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
         // Partly overwritten data is not worth saving; the restore that began it has the complete copy.
-        boolean isComplete = DataMarks.incompleteSince(pvc).isEmpty();
+        boolean isComplete = isComplete();
         whileUnused(
                 helper,
                 () -> run.withFiles(helper, pvc, files -> {
@@ -378,7 +404,7 @@ final class VolumeOverwriter {
 
     private KubeObject mount() {
         List<String> pvcs = List.of(key.name());
-        ObjectKey helper = ownHelper.orElseGet(this::startHelper);
+        ObjectKey helper = isMountedAhead() ? ownHelper.orElseThrow() : startHelper();
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
         while (true) {
             Optional<KubeObject> running = run.running(helper);

@@ -249,7 +249,18 @@ public final class VolumeReplacer {
         forEach(helpers.keySet(), part -> part.inPlace.unmount());
     }
 
+    /** Volumes that reach the same files take turns, or one could take the first files of another for data that has survived. */
     private void useOldVolume(Part part, KubeObject helper) {
+        if (probes.sharesFiles(helper, part.inPlace.pvc())) {
+            synchronized (probes) {
+                keepOrFill(part, helper);
+            }
+        } else {
+            keepOrFill(part, helper);
+        }
+    }
+
+    private void keepOrFill(Part part, KubeObject helper) {
         run.requireRunning(helper);
         KubeObject pvc = part.inPlace.pvc();
         var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
