@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.hosts.CommandResult;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -45,8 +46,7 @@ public final class HelperPod implements AutoCloseable {
         try {
             return temporary.create(VolumeApi.POD, manifest);
         } catch (Problem refusal) {
-            // Source: the messages of the LimitRanger admission plugin.
-            if (!String.valueOf(refusal.getMessage()).matches("(?s).* (usage|request ratio) per (Container|Pod) .*")) {
+            if (!PodTemplates.isRefusalOfLimitRange(String.valueOf(refusal.getMessage()))) {
                 throw refusal;
             }
             manifest.withObject("/spec/containers/0").remove("resources");

@@ -138,6 +138,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_USER_CAME_BACK("data-user-came-back"),
     DATA_INCOMPLETE("data-incomplete"),
     DATA_NODE_UNKNOWN("data-node-unknown"),
+    DATA_NODE_CORDONED("data-node-cordoned"),
     MOUNTS_INCOMPLETE_DATA("mounts-incomplete-data"),
     DATA_NOT_SAVED("data-not-saved"),
     DATA_HOOK_FAILED("data-hook-failed"),

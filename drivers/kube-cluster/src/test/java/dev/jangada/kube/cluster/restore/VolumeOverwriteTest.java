@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Interruption;
@@ -334,6 +335,35 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
                 .map(each -> each.at("/metadata/uid").asText())
                 .containsExactly(pod);
         assertThat(files.contents).containsEntry(disk, FakeVolumes.BACKED_UP);
+    }
+
+    @Test
+    void aCordonedNodeOrARefusedHelperPodStopsNothingAndALimitRangeIsFollowed() {
+        post(Made.namespace("refused"));
+        bindTo("refused", "data-db-0", "hostPath: {path: /refused}");
+        post(statefulSet("refused", 1, "data"));
+        awaitRunning("refused", 1);
+        JsonNode pod = pods("refused").getFirst();
+        String node = "/api/v1/nodes/" + pod.at("/spec/nodeName").asText();
+
+        api.patch(node, Made.yaml("{spec: {unschedulable: true}}"));
+        RestoreReport onCordoned = apply(planOverwrite("refused"), live);
+        api.patch(node, Made.yaml("{spec: {unschedulable: false}}"));
+        files.beforeHelper = (helper, _) -> helper.withObjectProperty("spec").put("priorityClassName", "missing");
+        RestoreReport withoutHelper = apply(planOverwrite("refused"), live);
+
+        assertThat(reasons(onCordoned)).containsExactly(RestoreMessage.DATA_NODE_CORDONED);
+        assertThat(reasons(withoutHelper)).containsExactly(RestoreMessage.REFUSED);
+        assertThat(list("refused", "pods"))
+                .map(each -> each.at("/metadata/uid"))
+                .containsExactly(pod.at("/metadata/uid"));
+
+        post(
+                Made.yaml(
+                        "{apiVersion: v1, kind: LimitRange, metadata: {namespace: refused, name: least}, spec: {limits: [{type: Container, min: {memory: 100Mi}}]}}"));
+        files.beforeHelper = (helper, _) ->
+                helper.withObject("/spec/containers/0/resources/requests").put("memory", "8Mi");
+        assertThat(apply(planOverwrite("refused"), live).failures()).isEmpty();
     }
 
     @Test

@@ -80,7 +80,16 @@ public final class DataRun {
         ObjectNode pod = DataFailure.ofAccess(() -> access.orElseThrow().helperPod(pvcs, placement.model()));
         DataMarks.labels(pod).put(DataMarks.RESTORE_LABEL, id);
         placement.constrain(pod, formerNode);
-        var _ = objects.create(pod);
+        try {
+            var _ = objects.create(pod);
+        } catch (DataFailure refused) {
+            if (refused.reason().arguments().stream().noneMatch(PodTemplates::isRefusalOfLimitRange)) {
+                throw refused;
+            }
+            // The Pod then gets the defaults of the LimitRange.
+            pod.withObject("/spec/containers/0").remove("resources");
+            var _ = objects.create(pod);
+        }
         return KubeObject.of(pod).key();
     }
 

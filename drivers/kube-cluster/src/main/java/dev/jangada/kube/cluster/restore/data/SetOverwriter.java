@@ -59,6 +59,7 @@ public final class SetOverwriter {
         }
         untilFailure(pending, VolumeOverwriter::stop);
         untilFailure(pending, VolumeOverwriter::awaitStopped);
+        pending.forEach(VolumeOverwriter::expect);
         boolean oneAtATime = !all(pending, VolumeOverwriter::isMountedAhead);
         if (oneAtATime) {
             // A quota or a node may allow only one helper Pod, and a killed run has left one.

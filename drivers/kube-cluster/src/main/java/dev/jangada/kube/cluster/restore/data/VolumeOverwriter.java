@@ -118,7 +118,36 @@ final class VolumeOverwriter {
         node = findNode(pvc);
         if (data.use() == PlannedData.Use.OVERWRITE) {
             requireNoNeighbours(pvc, node);
+            requireSchedulable();
         }
+    }
+
+    private void requireSchedulable() {
+        if (users.node().isEmpty() || !isOnNode()) {
+            return;
+        }
+        boolean isCordoned = objects.target()
+                .kind(RestoredKinds.NODE)
+                .flatMap(kind -> cluster.get(kind, "", users.node()))
+                .filter(found -> found.tree().at("/spec/unschedulable").asBoolean())
+                .isPresent();
+        boolean isTolerated = placement()
+                .model()
+                .path("tolerations")
+                .valueStream()
+                .map(toleration -> toleration.path("key").asText(""))
+                .anyMatch(taint -> taint.isEmpty() || taint.equals("node.kubernetes.io/unschedulable"));
+        if (isCordoned && !isTolerated) {
+            throw new DataFailure(RestoreMessage.DATA_NODE_CORDONED, users.node());
+        }
+    }
+
+    /** Whether no other node can mount the files. */
+    private boolean isOnNode() {
+        return objects.volume(DataMarks.volumeName(pvc()))
+                .flatMap(volume -> StorageLocation.of(volume.tree().path("spec")))
+                .filter(StorageLocation::isOnNode)
+                .isPresent();
     }
 
     void findUsers() {
@@ -139,18 +168,18 @@ final class VolumeOverwriter {
         try {
             var _ = startHelper(placement().on(users.node()));
         } catch (DataFailure refused) {
-            // A quota has room when the workloads have stopped.
-            return;
+            // Only a quota changes its answer when the workloads have stopped.
+            if (DataFailure.isOfQuota(refused.reason())) {
+                return;
+            }
+            throw refused;
         }
         try {
             run.connect(users.node());
         } catch (DataFailure unreachable) {
             dropHelper();
-            if (objects.volume(DataMarks.volumeName(pvc()))
-                    .flatMap(volume -> StorageLocation.of(volume.tree().path("spec")))
-                    .filter(StorageLocation::isOnNode)
-                    .isPresent()) {
-                // No other node has these files, so a stop would be for nothing.
+            if (isOnNode()) {
+                // A stop would be for nothing.
                 throw unreachable;
             }
         }
@@ -220,6 +249,11 @@ final class VolumeOverwriter {
                 && !pod.at("/status/conditions").findValuesAsText("reason").contains("Unschedulable");
     }
 
+    /** Adds its files to the total of the progress. */
+    void expect() {
+        run.expect(data);
+    }
+
     /** Saves the current files and writes. The PVC stays marked as incomplete. */
     void write() {
         KubeObject pvc = pvc();
@@ -252,7 +286,7 @@ final class VolumeOverwriter {
                                 volume.asText(),
                                 tree -> DataMarks.annotations(tree).put(DataMarks.INCOMPLETE_ANNOTATION, run.id));
                     }
-                    run.expect(data);
+
                     try {
                         run.write(files, data);
                     } catch (Problem problem) {

@@ -268,6 +268,7 @@ public final class VolumeReplacer {
         filler.held().discardTemporary(part.claim);
         if (isEmpty) {
             try {
+                part.inPlace.expect();
                 part.inPlace.write();
             } catch (DataFailure failure) {
                 // A workload that was started meanwhile must not run on a part of its data.
