@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the content of stored files, and finds their holes. The repository has no record of holes: they are zeros. */
@@ -39,7 +39,11 @@ final class FileData {
     /** The files whose data a restore writes: those that are not skipped, each under its first name. */
     static Stream<Entry> written(Entries entries) {
         var links = new HardLinks();
-        return Stream.iterate(entries.next(), Objects::nonNull, _ -> entries.next())
+        return Stream.iterate(
+                        Optional.ofNullable(entries.next()),
+                        Optional::isPresent,
+                        _ -> Optional.ofNullable(entries.next()))
+                .map(Optional::orElseThrow)
                 .filter(entry ->
                         links.first(entry, true).isEmpty() && entry.isFile() && entry.state() != Entry.State.SKIPPED);
     }
