@@ -47,6 +47,7 @@ final class VolumeOverwriter {
     private final PlanEntry entry;
     private final PlannedData data;
     private final ObjectKey key;
+    private final OwnHelper ownHelper;
 
     /** The ID of the restore that is undone; empty if this is no undo. */
     private final String undone;
@@ -56,9 +57,6 @@ final class VolumeOverwriter {
 
     private VolumeUsers users;
     private String node = "";
-
-    /** The helper Pod that this run has created, and not removed. */
-    private Optional<ObjectKey> ownHelper = Optional.empty();
 
     VolumeOverwriter(DataRun run, PlanHeader header, Numbered numbered, List<ObjectKey> set) {
         this.undone = header.notes().stream()
@@ -73,6 +71,7 @@ final class VolumeOverwriter {
         this.entry = numbered.entry();
         this.data = entry.data().orElseThrow();
         this.key = entry.target();
+        this.ownHelper = new OwnHelper(run, key);
         this.set = set;
         this.users = new VolumeUsers(key, List.of(), List.of());
     }
@@ -166,7 +165,7 @@ final class VolumeOverwriter {
             return;
         }
         try {
-            var _ = startHelper(placement().on(users.node()));
+            var _ = ownHelper.start(pvc(), placement().on(users.node()));
         } catch (DataFailure refused) {
             // Only a quota changes its answer when the workloads have stopped.
             if (DataFailure.isOfQuota(refused.reason())) {
@@ -190,7 +189,7 @@ final class VolumeOverwriter {
     }
 
     boolean savesAhead() {
-        return ownHelper.isPresent() && data.savesCurrent() && allPodsRun();
+        return ownHelper.isStarted() && data.savesCurrent() && allPodsRun();
     }
 
     /** A Pod that has moved to another node waits for the disk that a helper Pod holds. Then the application is down already. */
@@ -200,17 +199,9 @@ final class VolumeOverwriter {
 
     /** Tries to save most of the current files while their Pods still run. */
     void saveAhead() {
-        Backoff.Pauses pauses =
-                RestoreTarget.POLLING.withLimit(MOUNT_AHEAD_TIMEOUT).start();
-        while (helperPod()
-                        .filter(pod -> !DataRun.isRunning(pod) && mayStart(pod))
-                        .isPresent()
-                && !pauses.isOver()) {
-            pauses.sleep();
-        }
         try {
-            helperPod()
-                    .filter(DataRun::isRunning)
+            ownHelper
+                    .awaitRunning(MOUNT_AHEAD_TIMEOUT)
                     .ifPresent(helper -> Watched.by(() -> requireUndisturbed(helper))
                             .run(() -> run.withFiles(
                                     helper,
@@ -231,22 +222,7 @@ final class VolumeOverwriter {
 
     /** Whether the helper Pod of {@link #mountAhead} can be used for the write. */
     boolean isMountedAhead() {
-        return helperPod()
-                .filter(pod -> mayStart(pod) && !DataRun.node(pod).isEmpty())
-                .filter(pod -> node.isEmpty() || node.equals(DataRun.node(pod)))
-                .isPresent();
-    }
-
-    private Optional<KubeObject> helperPod() {
-        return ownHelper.flatMap(objects::find);
-    }
-
-    /** Its node can be full or cordoned. */
-    private static boolean mayStart(KubeObject helper) {
-        ObjectNode pod = helper.tree();
-        return !PodTemplates.hasEnded(pod)
-                && !pod.path("metadata").has("deletionTimestamp")
-                && !pod.at("/status/conditions").findValuesAsText("reason").contains("Unschedulable");
+        return ownHelper.usableOn(node).isPresent();
     }
 
     /** Adds its files to the total of the progress. */
@@ -428,17 +404,12 @@ final class VolumeOverwriter {
     }
 
     ObjectKey startHelper() {
-        return startHelper(placement());
-    }
-
-    private ObjectKey startHelper(Placement placement) {
-        ownHelper = Optional.of(run.startHelper(List.of(pvc()), placement, ""));
-        return ownHelper.get();
+        return ownHelper.start(pvc(), placement());
     }
 
     private KubeObject mount() {
         List<String> pvcs = List.of(key.name());
-        ObjectKey helper = isMountedAhead() ? ownHelper.orElseThrow() : startHelper();
+        ObjectKey helper = ownHelper.usableOn(node).orElseGet(this::startHelper);
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
         while (true) {
             Optional<KubeObject> running = run.running(helper);
@@ -466,13 +437,12 @@ final class VolumeOverwriter {
     }
 
     void unmount() {
-        ownHelper = Optional.empty();
-        run.removeHelpers(key.namespace(), List.of(key.name()));
+        ownHelper.remove();
     }
 
-    /** Deletes the helper Pod, through which nothing may be written any more, and does not wait for the kubelet. */
+    /** As {@link #unmount}, without waiting for the kubelet. */
     void dropHelper() {
-        helperPod().ifPresent(objects::deleteAtOnce);
+        ownHelper.drop();
     }
 
     /** Unmounts the volume, and fails if its data is incomplete. */
