@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,7 +41,12 @@ class SharedRepositoryTest {
             }));
         }
         while (waiting.stream()
-                        .filter(thread -> thread.getState() == Thread.State.BLOCKED)
+                        // A thread also blocks while another one loads a class.
+                        .filter(thread -> thread.getState() == Thread.State.BLOCKED
+                                && Stream.of(thread.getStackTrace())
+                                        .limit(1)
+                                        .anyMatch(
+                                                frame -> frame.getClassName().equals(SharedRepository.class.getName())))
                         .count()
                 < 4) {
             Thread.onSpinWait();
