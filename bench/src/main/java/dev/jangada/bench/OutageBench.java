@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
 
-    private static final int VOLUMES = 20;
+    private static final int LOST_VOLUMES = 20;
     private static final String PODS = "/api/v1/namespaces/apps/pods?labelSelector=app";
 
     private static final String WORKLOAD = """
@@ -55,25 +55,25 @@ record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
         List<SystemdHost> nodes = lab.cluster().hosts();
         lab.apply(
                 "apps",
-                IntStream.range(0, VOLUMES)
+                IntStream.range(0, LOST_VOLUMES)
                         .mapToObj(i -> WORKLOAD.replace("NAME", "app-" + i)
                                 .replace("NODE", nodes.get(i % nodes.size()).name()))
                         .collect(Collectors.joining()));
         var _ = awaitPods();
         var _ = inVolumes(
                 "for volume in *; do head -c %d /dev/urandom | split -b 10MB - $volume/; done".formatted(volumeBytes));
-        var _ = user.backUp(VOLUMES, VOLUMES * volumeBytes);
+        var _ = user.backUp(LOST_VOLUMES, LOST_VOLUMES * volumeBytes);
 
         lab.cluster().network().limit(nodes, VolumeScaleBench.LINK_BYTES_PER_SECOND);
         System.out.printf(
                 "| %d × %s, links of %s/s | limit | first Pod runs | all run | share of the limit |%n%s|%n",
-                VOLUMES,
+                LOST_VOLUMES,
                 Median.megabytes((double) volumeBytes),
                 Median.megabytes((double) VolumeScaleBench.LINK_BYTES_PER_SECOND),
                 "|---".repeat(5));
-        row("Jobs", Math.ceilDiv(VOLUMES, nodes.size()));
+        row("Jobs", Math.ceilDiv(LOST_VOLUMES, nodes.size()));
         user.setVolumes("transport: ssh");
-        row("SSH", VOLUMES);
+        row("SSH", LOST_VOLUMES);
     }
 
     private void row(String transport, int volumesOnBusiestLink) {
@@ -107,7 +107,8 @@ record OutageBench(VolumeLab lab, BucketUser user, long volumeBytes) {
 
     /** Returns when the first of them has started. */
     private Instant awaitPods() {
-        Wait.until(Duration.ofMinutes(5), () -> starts().size() == VOLUMES, () -> new LabException(lab.diagnosis()));
+        Wait.until(
+                Duration.ofMinutes(5), () -> starts().size() == LOST_VOLUMES, () -> new LabException(lab.diagnosis()));
         return Collections.min(starts());
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** {@code volumes restore --no-undo} over SSH into one kubeadm node, from the command to its end. Needs root. */
 record VolumeRestoreBench(Path jangada, Path folder, VolumeLab lab) {
 
-    private static final int ROUNDS = 3;
+    private static final int RUNS_PER_MEDIAN = 3;
     private static final String PASSPHRASE = "benchmark";
 
     private static final String WORKLOAD = """
@@ -46,30 +46,30 @@ record VolumeRestoreBench(Path jangada, Path folder, VolumeLab lab) {
         jangada("backup create --volumes");
 
         System.out.println("| volume | peer | its time | Jangada | ratio |\n" + "|---".repeat(5) + "|");
-        double oneByte = Median.of(ROUNDS, () -> restoreEmptied("byte"));
+        double oneByte = Median.of(RUNS_PER_MEDIAN, () -> restoreEmptied("byte"));
         BaselineBench.findLauncher()
                 .map(launcher -> new VolumeRestoreBench(launcher, folder, lab))
                 .ifPresentOrElse(
                         other -> row(
                                 "one byte",
                                 "the baseline",
-                                Median.of(ROUNDS, () -> other.restoreEmptied("byte")),
+                                Median.of(RUNS_PER_MEDIAN, () -> other.restoreEmptied("byte")),
                                 oneByte),
                         () -> System.out.printf("| one byte | | | %s | |%n", Median.seconds(oneByte)));
         for (String name : List.of("large", "small")) {
             row(
                     name + ", emptied",
                     "restic restore",
-                    Median.of(ROUNDS, () -> restic(name)),
-                    Median.of(ROUNDS, () -> restoreEmptied(name)));
+                    Median.of(RUNS_PER_MEDIAN, () -> restic(name)),
+                    Median.of(RUNS_PER_MEDIAN, () -> restoreEmptied(name)));
             double hashing = Median.of(
-                    ROUNDS,
+                    RUNS_PER_MEDIAN,
                     () -> seconds(() -> inVolume(name, "find . -type f -print0 | xargs -0 sha256sum >/dev/null")));
             row(
                     name + ", already right",
                     "sha256sum, and one byte",
                     hashing + oneByte,
-                    Median.of(ROUNDS, () -> restore(name)));
+                    Median.of(RUNS_PER_MEDIAN, () -> restore(name)));
         }
     }
 
