@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -36,6 +37,7 @@ public final class Line implements AutoCloseable {
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final AtomicInteger cuts = new AtomicInteger();
     private volatile LongSupplier lifetime = () -> Long.MAX_VALUE;
+    private volatile boolean hidesCuts;
 
     private Line(int target, Duration roundTrip) throws IOException {
         this.target = target;
@@ -61,6 +63,16 @@ public final class Line implements AutoCloseable {
     /** Breaks each new connection after a number of bytes, counted in both directions. */
     public void cutAfter(LongSupplier bytes) {
         lifetime = bytes;
+    }
+
+    /** From now on, the server does not notice that a connection has ended until {@link #cutAll}, as after a lost route. */
+    public void hideCutsFromServer() {
+        hidesCuts = true;
+    }
+
+    /** Breaks all connections, at both ends. */
+    public void cutAll() {
+        sockets.forEach(this::close);
     }
 
     /** How many connections it has broken. */
@@ -132,8 +144,11 @@ public final class Line implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            close(from);
-            close(to);
+            for (Socket socket : List.of(from, to)) {
+                if (!hidesCuts || socket.getLocalPort() == port()) {
+                    close(socket);
+                }
+            }
         }
     }
 
@@ -154,7 +169,7 @@ public final class Line implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sockets.forEach(this::close);
+        cutAll();
         threads.shutdownNow();
     }
 }

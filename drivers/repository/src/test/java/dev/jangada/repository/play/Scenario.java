@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 /** What is tried on every kind of server. */
 public final class Scenario {
 
-    /** Small packs, and more attempts than a bad line needs. */
+    /** Small packs, and more attempts than a bad line needs. A retry must not overtake the request that it repeats. */
     public static final RepositoryOptions PATIENT = Play.options()
-            .withRetryPolicy(RetryPolicy.silent(Backoff.doubling(Duration.ofMillis(1), Duration.ofMillis(200))
+            .withRetryPolicy(RetryPolicy.silent(Backoff.doubling(Duration.ofMillis(50), Duration.ofMillis(200))
                     .withRetries(30)))
             .withWriting(new WriteSettings(100_000, 4, Duration.ofSeconds(30), 2, 1 << 20, 2));
 

@@ -38,6 +38,11 @@ final class RemoteServer implements RestServer {
         return known;
     }
 
+    @Override
+    public boolean canMissBreaks() {
+        return true;
+    }
+
     /** The file is read again, so that a process that runs for long gets a new password. */
     @Override
     public void loginFailed() {

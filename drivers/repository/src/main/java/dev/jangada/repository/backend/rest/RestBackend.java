@@ -131,7 +131,7 @@ public final class RestBackend implements Backend {
     /** The protocol has no conditional upload. */
     @Override
     public CreateResult create(Handle handle, Payload payload) {
-        if (files.exists(handle)) {
+        if (files.hasArrived(handle, payload) || files.exists(handle)) {
             return CreateResult.EXISTED;
         }
         try {

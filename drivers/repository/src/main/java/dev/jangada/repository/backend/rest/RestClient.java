@@ -18,7 +18,9 @@ import java.net.URISyntaxException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.client5.http.auth.AuthScope;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
@@ -56,7 +58,11 @@ final class RestClient implements AutoCloseable {
 
     private static final int MAX_SKIPPED_BYTES = 4096;
 
+    /** Behind a proxy that answers so, the server may still be at work. */
+    private static final Set<Integer> PROXY_FAILURES = Set.of(408, 502, 503, 504);
+
     private final RestServer server;
+    private final Set<String> unansweredUploads = ConcurrentHashMap.newKeySet();
     private @Nullable CloseableHttpClient http;
 
     /**
@@ -80,6 +86,11 @@ final class RestClient implements AutoCloseable {
 
     RestServer server() {
         return server;
+    }
+
+    /** The paths whose last upload may still be open on the server. The caller removes one that it finds complete. */
+    Set<String> unansweredUploads() {
+        return unansweredUploads;
     }
 
     /** Percent-encodes an absolute path. */
@@ -121,6 +132,9 @@ final class RestClient implements AutoCloseable {
         request.setConfig(RequestConfig.custom()
                 .setExpectContinueEnabled(payload.length() > MAX_UNANNOUNCED_BYTES)
                 .build());
+        if (server.canMissBreaks()) {
+            unansweredUploads.add(path);
+        }
         return send(access, request, path, Response::status);
     }
 
@@ -135,6 +149,9 @@ final class RestClient implements AutoCloseable {
             ClassicHttpResponse answer = http().executeOpen(null, request, null);
             isAnswered = true;
             Response response = response(answer);
+            if (request.getEntity() != null && !PROXY_FAILURES.contains(response.status)) {
+                unansweredUploads.remove(path);
+            }
             requireNoGeneralFailure(request, path, response.status);
             T result = reader.read(response);
             isRead = response.body.readNBytes(MAX_SKIPPED_BYTES).length < MAX_SKIPPED_BYTES;

@@ -79,7 +79,7 @@ record RestFiles(RestClient client, String directory) {
      * @throws MissingFileException if the server has no such path
      */
     void save(Handle handle, Payload payload) {
-        if (add(handle, payload)) {
+        if (hasArrived(handle, payload) || add(handle, payload)) {
             return;
         }
         byte[] stored;
@@ -96,11 +96,35 @@ record RestFiles(RestClient client, String directory) {
         }
         if (!remove(handle)) {
             // rclone shows a file on a disk while it is written, and deletes it when it notices the broken connection.
-            throw difference == stored.length
-                    ? new TransientException(new Problem(ExitCode.FAILED, RestMessage.REST_UPLOAD_UNFINISHED, handle))
-                    : appendOnly();
+            throw difference == stored.length ? unfinished(handle) : appendOnly();
         }
         requireAdded(handle, payload);
+    }
+
+    /**
+     * Whether an upload that got no answer has stored the file. rclone can notice a broken connection minutes late. It then deletes the file,
+     * even if another upload has completed it, so none may begin before that.
+     *
+     * @throws TransientException while the server shows a part of the file
+     */
+    boolean hasArrived(Handle handle, Payload payload) {
+        if (!client.unansweredUploads().contains(path(handle))) {
+            return false;
+        }
+        try {
+            if (stat(handle).size() < payload.length()) {
+                throw unfinished(handle);
+            }
+            boolean isSame = Arrays.equals(load(handle), payload.bytes());
+            client.unansweredUploads().remove(path(handle));
+            return isSame;
+        } catch (MissingFileException e) {
+            return false;
+        }
+    }
+
+    private static TransientException unfinished(Handle handle) {
+        return new TransientException(new Problem(ExitCode.FAILED, RestMessage.REST_UPLOAD_UNFINISHED, handle));
     }
 
     private void requireAdded(Handle handle, Payload payload) {

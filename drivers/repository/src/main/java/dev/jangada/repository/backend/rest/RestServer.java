@@ -54,6 +54,11 @@ public interface RestServer extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether the server can still wait for the rest of an upload whose connection has broken. */
+    default boolean canMissBreaks() {
+        return false;
+    }
+
     /** Reports that the server has rejected the login. */
     default void loginFailed() {}
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.StorageServer;
+import dev.jangada.lab.Wait;
 import dev.jangada.lab.fault.Line;
 import dev.jangada.lab.pki.Authority;
 import dev.jangada.lab.pki.Identity;
@@ -94,6 +96,35 @@ class RestBackendTest extends BackendContract {
         }
         String url = "rest:http://ana:s%40l%3A1@127.0.0.1:" + server.port() + "/" + name;
         Scenario.readWithRestic(new Restic(url, Play.PASSPHRASE, Map.of()), folder);
+    }
+
+    /** rclone deletes the file of a broken upload when it notices the break, even if another upload has completed it. */
+    @Test
+    void anUploadIsNotRepeatedWhileTheServerWaitsForTheRestOfIt() throws IOException {
+        byte[] content = content(1, 100_000);
+        Handle index = handle(FileKind.INDEX, content);
+        Path file = served.resolve(name).resolve(index.path());
+        try (Line line = Line.to(server.port(), Duration.ZERO);
+                Backend other = location("http://127.0.0.1:" + line.port(), options(LOGIN))
+                        .connect()) {
+            line.hideCutsFromServer();
+            line.cutAfter(() -> 50_000);
+            assertThatThrownBy(() -> other.save(index, Payload.of(content))).isInstanceOf(TransientException.class);
+            Wait.until(Duration.ofSeconds(30), () -> Files.exists(file), () -> new LabException("no upload began"));
+
+            line.cutAfter(() -> Long.MAX_VALUE);
+            assertThatThrownBy(() -> other.save(index, Payload.of(content)))
+                    .isInstanceOf(TransientException.class)
+                    .hasMessageContaining("stays incomplete");
+
+            line.cutAll();
+            Wait.until(Duration.ofSeconds(30), () -> Files.notExists(file), () -> new LabException("a part stays"));
+            Scenario.PATIENT.retryPolicy().call(other.location(), _ -> {
+                other.save(index, Payload.of(content));
+                return true;
+            });
+        }
+        assertThat(file).hasBinaryContent(content);
     }
 
     @Test
