@@ -410,6 +410,35 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
+    void anErrorBeforeTheStopLeavesOnlyTheApplication() {
+        application("error");
+        var error = new IllegalStateException("no space for the cache");
+        files.whileSavingAhead = () -> {
+            throw error;
+        };
+
+        assertThatThrownBy(() -> apply(planOverwrite("error"), live)).isSameAs(error);
+
+        assertThat(names("error", "pods")).containsExactly("db-0");
+    }
+
+    @Test
+    void aPodOnIncompleteDataIsStoppedWithoutAnEarlySave() {
+        application("partial");
+        files.whileWriting = FULL_DISK;
+        assertThat(reasons(apply(planOverwrite("partial"), live))).containsExactly(RestoreMessage.DATA_FAILED);
+        api.patch(setPath("partial"), Made.yaml("{spec: {replicas: 1}}"));
+        awaitRunning("partial", 1);
+        var earlySaves = new AtomicInteger();
+        files.whileSavingAhead = earlySaves::incrementAndGet;
+        files.whileWriting = () -> {};
+
+        assertThat(apply(planOverwrite("partial"), live).failures()).isEmpty();
+
+        assertThat(earlySaves).hasValue(0);
+    }
+
+    @Test
     void volumesThatCannotAllBeMountedAheadGetOneHelperPodAtATime() {
         List<String> volumes = replicatedApplication("full");
         files.beforeHelper = (pod, pvc) -> {
