@@ -287,7 +287,7 @@ record RestoreRun(
                 if (!restore.isWhole()) {
                     return ExitCode.INCOMPLETE.code();
                 }
-                restore.discard();
+                apply.endWithoutWrites();
                 return ExitCode.DONE.code();
             }
             options.confirm(jangada, plan(), followUp(options, rehearsal).resume(folder().id()));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +53,7 @@ class InterruptedRestoreTest {
     void loseEverything(@SmallCluster ControlPlane shared) {
         cluster = shared;
         Api api = cluster.api();
-        for (String signal : new String[] {"int", "term"}) {
+        for (String signal : new String[] {"int", "term", "early"}) {
             api.post("/api/v1/namespaces", TestObjects.object("Namespace", signal));
             for (int i = 0; i < OBJECTS; i++) {
                 ObjectNode settings = TestObjects.object("ConfigMap", "settings-" + i);
@@ -64,17 +65,18 @@ class InterruptedRestoreTest {
             }
         }
         CliResult dump = CliResult.jangada(
-                cluster.kubeconfig(), "dump", folder.resolve("dump").toString(), "-n", "int,term");
+                cluster.kubeconfig(), "dump", folder.resolve("dump").toString(), "-n", "int,term,early");
         assertThat(dump.code()).as(dump.err()).isZero();
         api.delete(configMaps("int"));
         api.delete(configMaps("term"));
+        api.delete(configMaps("early"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM"})
     void aSignalEndsItAndResumeFinishes(String signal) {
         String namespace = signal.toLowerCase(java.util.Locale.ROOT);
-        CommandResult ended = interrupted(signal, namespace);
+        CommandResult ended = interrupted(signal, namespace, IN_THE_MIDDLE, Fault.delay(Duration.ofSeconds(1)));
         assertThat(ended.exit()).as(ended.stderr()).isEqualTo(130);
         String last = ended.stderr().lines().toList().getLast();
         assertThat(last).startsWith(HOW_TO_GO_ON);
@@ -97,13 +99,30 @@ class InterruptedRestoreTest {
         assertThat(advice.finding(FindingType.RESTORE_INTERRUPTED)).isEmpty();
     }
 
-    /** Begins a restore, and ends it when it has written some objects and others are under way. */
-    private CommandResult interrupted(String signal, String namespace) {
+    @Test
+    void anUndoSettlesARestoreThatWroteNothing() {
+        String last = interrupted("INT", "early", 0, Fault.unavailable())
+                .stderr()
+                .lines()
+                .toList()
+                .getLast();
+        String id = last.substring(HOW_TO_GO_ON.length()).split(" ", -1)[0];
+        var advice =
+                new Suggestions(Map.of("XDG_STATE_HOME", state()), List.of("--kubeconfig=" + cluster.kubeconfig()));
+        assertThat(advice.finding(FindingType.RESTORE_INTERRUPTED)).isPresent();
+
+        CliResult undo = jangada("restore", "undo", id);
+
+        assertThat(undo.code()).as(undo.err()).isZero();
+        assertThat(undo.out()).contains("Nothing to do");
+        assertThat(advice.finding(FindingType.RESTORE_INTERRUPTED)).isEmpty();
+    }
+
+    /** Begins a restore, and ends it when it has written some objects and the next ones meet a fault. */
+    private CommandResult interrupted(String signal, String namespace, int written, Fault then) {
         var writes = new AtomicInteger();
         try (FaultProxy proxy = FaultProxy.before(cluster)) {
-            proxy.inject(request -> request.isWrite() && writes.incrementAndGet() > IN_THE_MIDDLE
-                    ? Fault.delay(Duration.ofSeconds(1))
-                    : Fault.NONE);
+            proxy.inject(request -> request.isWrite() && writes.incrementAndGet() > written ? then : Fault.NONE);
             try (ChildJvm restore = PackagedProgram.command()
                     .withEnvironment("XDG_STATE_HOME", state())
                     .start(
@@ -113,7 +132,7 @@ class InterruptedRestoreTest {
                             "--yes",
                             "--lang=en",
                             "--kubeconfig=" + proxy.kubeconfig())) {
-                restore.await(() -> writes.get() > IN_THE_MIDDLE, PATIENCE);
+                restore.await(() -> writes.get() > written, PATIENCE);
                 restore.signal(signal);
                 return restore.awaitEnd(PATIENCE);
             }

@@ -120,6 +120,16 @@ public final class ApplyRestore {
         }
     }
 
+    /** Deletes a plan without writes. An undo of an interrupted restore is recorded instead, so that status no longer reports that one. */
+    public void endWithoutWrites() {
+        if (restore.restores().undoesUnfinished(restore.plan())) {
+            var _ = restore.apply(
+                    cluster.tool(), restore.folder().id(), Duration.ZERO, new RestoreListener() {}, Optional.empty());
+        } else {
+            restore.discard();
+        }
+    }
+
     /**
      * Applies a plan as a step of a longer operation, without an audit record.
      *

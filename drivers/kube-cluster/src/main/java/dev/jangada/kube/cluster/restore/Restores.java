@@ -130,6 +130,13 @@ public final class Restores {
         return unfinished;
     }
 
+    /** Whether a plan undoes one of the {@link #unfinished} restores. */
+    public boolean undoesUnfinished(Plan plan) {
+        return undoneBy(plan)
+                .anyMatch(id -> unfinished().stream()
+                        .anyMatch(summary -> summary.folder().id().equals(id)));
+    }
+
     /**
      * The ID of the undo for each restore that is fully undone, by the restore's ID. An undo does not count if it failed for an object,
      * skipped one, or was undone itself.
@@ -142,7 +149,7 @@ public final class Restores {
             // It may have been resumed after its undo.
             undos.remove(summary.folder().id());
             if (summary.complete() && summary.plan().header().count(Action.SKIP) == 0) {
-                undoneBy(summary)
+                undoneBy(summary.plan())
                         .forEach(id -> undos.putIfAbsent(id, summary.folder().id()));
             }
         });
@@ -161,7 +168,8 @@ public final class Restores {
                 Instant undone = undoneAt.get(folder.id());
                 if (undone == null || summary.ended().filter(undone::isBefore).isPresent()) {
                     summary.ended()
-                            .ifPresent(ended -> undoneBy(summary).forEach(id -> undoneAt.putIfAbsent(id, ended)));
+                            .ifPresent(
+                                    ended -> undoneBy(summary.plan()).forEach(id -> undoneAt.putIfAbsent(id, ended)));
                     visitor.accept(summary);
                 }
             } catch (Problem damaged) {
@@ -170,8 +178,8 @@ public final class Restores {
         }
     }
 
-    private static Stream<String> undoneBy(RestoreSummary undo) {
-        return undo.plan().header().notes().stream()
+    private static Stream<String> undoneBy(Plan undo) {
+        return undo.header().notes().stream()
                 .filter(note -> note.message() == RestoreMessage.UNDOES)
                 .flatMap(note -> note.arguments().stream());
     }
