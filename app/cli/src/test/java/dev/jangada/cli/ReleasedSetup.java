@@ -72,6 +72,18 @@ abstract class ReleasedSetup {
         backups = lines("truth/backups");
     }
 
+    /** Repeats the commands whose answers the release has saved. */
+    void assertSameAnswers() throws IOException {
+        for (String line : lines("answers/commands")) {
+            String[] words = line.split(" ", 2);
+            assertSameValues(released("answers/" + words[0] + ".json"), json(words[1]));
+        }
+    }
+
+    static void assertSameValues(JsonNode released, JsonNode today) {
+        assertThat(ReleasedUnattendedTest.changedValues("", released, today)).isEmpty();
+    }
+
     void assertVolume(String pvc, String truth, String backup, String location) throws IOException {
         Path directory = Files.createTempDirectory(home, "volume").resolve("files");
         output("volumes restore " + pvc + " --from backup:" + backup + " --to-dir " + directory + location);

@@ -81,10 +81,7 @@ class ReleasedWeekTest extends ReleasedSetup {
         assertThat(lines("answers/commands"))
                 .filteredOn(line -> line.startsWith("drill-"))
                 .hasSize(2);
-        for (String line : lines("answers/commands")) {
-            String[] words = line.split(" ", 2);
-            assertSameValues(released("answers/" + words[0] + ".json"), json(words[1]));
-        }
+        assertSameAnswers();
     }
 
     @Test
@@ -245,10 +242,6 @@ class ReleasedWeekTest extends ReleasedSetup {
                         item.path("data")));
         assertThat(data).as(backup).isEqualTo(released("truth/configmaps-" + truth + ".json"));
         assertVolume(LEDGER, truth, backup, location);
-    }
-
-    private static void assertSameValues(JsonNode released, JsonNode today) {
-        assertThat(ReleasedUnattendedTest.changedValues("", released, today)).isEmpty();
     }
 
     private ExitCode runAfter(int days) {
