@@ -168,6 +168,14 @@ final class MoveTest {
         String move = "jangada move -n killed --cluster old --yes";
         killAt(2, move + TO_NEW);
         user.must(move);
+
+        // A kill during the write of a volume leaves this mark. The random ones below seldom hit that time.
+        target.kubectl("annotate", "--namespace=killed", "pvc/uploads", "jangada.dev/incomplete-data=killed");
+        source.kubectl("label", "--namespace=killed", "pvc/uploads", "changed=later");
+        user.must(move);
+        assertThat(target.kubectl("get", "--namespace=killed", "pvc/uploads", "--output=jsonpath={.metadata}"))
+                .contains("\"changed\":\"later\"")
+                .doesNotContain("incomplete-data");
         for (int step = 2; step <= 6; step++) {
             before.uploads("echo >step-" + step);
             String files = before.uploads(CHECKSUM);

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
@@ -37,8 +38,15 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
         restores.listener().step(LocalizedMessage.of(MoveMessage.STEP_COPY, sides.targetName()), () -> {
             sides.requireTargetStopped();
             restores.steps().last(Steps.Kind.OBJECTS).ifPresent(this::finish);
-            restoreObjects(backup);
+            List<RestoreReport.Failure> failures = restoreObjects(backup);
+            // A PVC that an interrupted copy has partly written can change only when it is complete again.
+            restores.requireNone(failures.stream()
+                    .filter(failure -> failure.reason().message() != RestoreMessage.DATA_INCOMPLETE)
+                    .toList());
             sides.request().namespaces().forEach(namespace -> overwrite(backup, namespace));
+            if (!failures.isEmpty()) {
+                restores.requireNone(restoreObjects(backup));
+            }
             sides.requireTargetStopped();
             return backup;
         });
@@ -87,7 +95,7 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
         }
     }
 
-    private void restoreObjects(MoveBackup backup) {
+    private List<RestoreReport.Failure> restoreObjects(MoveBackup backup) {
         var objects =
                 new ObjectCopier(sides.request(), sides.key(), restores.steps().begun(Steps.Kind.OBJECTS));
         RestoreFolder folder = restores.steps().create(Steps.Kind.OBJECTS);
@@ -95,9 +103,9 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
                 LiveSource live = sides.openTarget()) {
             Plan plan = objects.plan(folder, source, live, Optional.of(backup));
             Set<ObjectKey> impossible = objects.impossible(plan);
-            restores.requireNone(restores.apply(folder, source, live).stream()
+            return restores.apply(folder, source, live).stream()
                     .filter(failure -> failure.action() != Action.CANNOT || impossible.contains(failure.object()))
-                    .toList());
+                    .toList();
         }
     }
 
