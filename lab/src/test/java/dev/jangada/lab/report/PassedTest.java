@@ -140,7 +140,8 @@ final class PassedTest {
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.stderr()).endsWith(".ci/shard one long life\n");
-        assertThat(run(".ci/shard life").stderr()).contains("JANGADA_LAB_KUBESPRAY", "Failed: life");
+        assertThat(run("JANGADA_LAB_KUBESPRAY= .ci/shard life").stderr())
+                .contains("JANGADA_LAB_KUBESPRAY", "Failed: life");
         assertThat(run("touch bin/cluster.yml; " + COMMIT
                                 + "; JANGADA_LAB_KUBESPRAY=bin .ci/shard one long life; printf '#!/bin/sh\\nexit 7' >mvnw; "
                                 + release)
