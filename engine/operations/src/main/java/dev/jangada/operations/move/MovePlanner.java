@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.data.Application;
+import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
@@ -239,7 +240,9 @@ final class MovePlanner {
                                 .hints()
                                 .command("jangada", "backup", "create", "-n", request.names(), "--volumes"))));
 
-        if (!earlier.isEmpty() && Steps.holdsPvcs(earlier.getLast())) {
+        boolean isPartlyWritten = there.pvcs().stream()
+                .anyMatch(pvc -> !DataMarks.incompleteSince(pvc).isEmpty());
+        if (!earlier.isEmpty() && (isPartlyWritten || Steps.holdsPvcs(earlier.getLast()))) {
             // A plan would only say that its PVCs are in the way.
             warnings.add(LocalizedMessage.of(MoveMessage.MOVE_FINISHES_FIRST));
             return Optional.empty();
