@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -291,6 +292,17 @@ class HelpTest {
                 .contains("--kubeconfig")
                 .contains("diff")
                 .contains("complete -F");
+    }
+
+    /** Reflection lists methods in any order, so two would change places in the completion script between builds. */
+    @ParameterizedTest
+    @MethodSource("commands")
+    void noClassDeclaresTwoOptionsAsMethods(CommandLine command) {
+        assertThat(command.getCommandSpec().options())
+                .extracting(OptionSpec::userObject)
+                .filteredOn(Method.class::isInstance)
+                .extracting(method -> ((Method) method).getDeclaringClass())
+                .doesNotHaveDuplicates();
     }
 
     private static String[] with(String[] words, String... more) {

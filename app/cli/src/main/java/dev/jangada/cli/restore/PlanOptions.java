@@ -17,7 +17,7 @@ import dev.jangada.kube.model.transform.NodeMapping;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,47 +54,29 @@ final class PlanOptions {
         noVolumeData = on;
     }
 
-    final Set<RestoreFlag> choices = EnumSet.noneOf(RestoreFlag.class);
-
     @Option(names = "--force-conflicts", descriptionKey = "restore.force-conflicts")
-    void forceConflicts(boolean on) {
-        choose(RestoreFlag.FORCE_CONFLICTS, on);
-    }
+    private boolean forceConflicts;
 
     @Option(names = "--prune", descriptionKey = "restore.prune")
-    void prune(boolean on) {
-        choose(RestoreFlag.PRUNE, on);
-    }
+    private boolean prune;
 
     @Option(names = "--prune-definitions", descriptionKey = "restore.prune-definitions")
-    void pruneDefinitions(boolean on) {
-        choose(RestoreFlag.PRUNE_DEFINITIONS, on);
-    }
+    private boolean pruneDefinitions;
 
     @Option(names = "--prune-volumes", descriptionKey = "restore.prune-volumes")
-    void pruneVolumes(boolean on) {
-        choose(RestoreFlag.PRUNE_VOLUMES, on);
-    }
+    private boolean pruneVolumes;
 
     @Option(names = "--system-namespaces", descriptionKey = "restore.system-namespaces")
-    void systemNamespaces(boolean on) {
-        choose(RestoreFlag.SYSTEM_NAMESPACES, on);
-    }
+    private boolean systemNamespaces;
 
     @Option(names = "--finished-jobs", descriptionKey = "restore.finished-jobs")
-    void finishedJobs(boolean on) {
-        choose(RestoreFlag.FINISHED_JOBS, on);
-    }
+    private boolean finishedJobs;
 
     @Option(names = "--include-cluster-resources", descriptionKey = "restore.include-cluster-resources")
-    void includeClusterResources(boolean on) {
-        choose(RestoreFlag.INCLUDE_CLUSTER_RESOURCES, on);
-    }
+    private boolean includeClusterResources;
 
     @Option(names = "--keep-service-addresses", descriptionKey = "restore.keep-service-addresses")
-    void keepServiceAddresses(boolean on) {
-        choose(RestoreFlag.KEEP_SERVICE_ADDRESSES, on);
-    }
+    private boolean keepServiceAddresses;
 
     @Option(
             names = "--managed-fields",
@@ -102,24 +84,16 @@ final class PlanOptions {
             defaultValue = "true",
             fallbackValue = "true",
             descriptionKey = "restore.managed-fields")
-    void managedFields(boolean on) {
-        choose(RestoreFlag.MANAGED_FIELDS, on);
-    }
+    private boolean managedFields;
 
     @Option(names = "--drop-finalizers", descriptionKey = "restore.drop-finalizers")
-    void dropFinalizers(boolean on) {
-        choose(RestoreFlag.DROP_FINALIZERS, on);
-    }
+    private boolean dropFinalizers;
 
     @Option(names = "--suspend-cronjobs", hidden = true)
-    void suspendCronJobs(boolean on) {
-        choose(RestoreFlag.SUSPEND_CRON_JOBS, on);
-    }
+    private boolean suspendCronJobs;
 
     @Option(names = "--scale-to-zero", hidden = true)
-    void scaleToZero(boolean on) {
-        choose(RestoreFlag.SCALE_TO_ZERO, on);
-    }
+    private boolean scaleToZero;
 
     /** Null if the user has not chosen: a rehearsal is then stopped. */
     @Option(names = "--stopped", negatable = true, descriptionKey = "restore.stopped")
@@ -127,9 +101,7 @@ final class PlanOptions {
     private Boolean stopped;
 
     @Option(names = "--ignore-webhooks", descriptionKey = "restore.ignore-webhooks")
-    void ignoreWebhooks(boolean on) {
-        choose(RestoreFlag.IGNORE_WEBHOOKS, on);
-    }
+    private boolean ignoreWebhooks;
 
     @Option(
             names = "--status",
@@ -168,12 +140,24 @@ final class PlanOptions {
         }
     }
 
-    private void choose(RestoreFlag choice, boolean on) {
-        if (on) {
-            choices.add(choice);
-        } else {
-            choices.remove(choice);
-        }
+    private Set<RestoreFlag> flags() {
+        var flags = new EnumMap<RestoreFlag, Boolean>(RestoreFlag.class);
+        flags.put(RestoreFlag.FORCE_CONFLICTS, forceConflicts);
+        flags.put(RestoreFlag.PRUNE, prune);
+        flags.put(RestoreFlag.PRUNE_DEFINITIONS, pruneDefinitions);
+        flags.put(RestoreFlag.PRUNE_VOLUMES, pruneVolumes);
+        flags.put(RestoreFlag.SYSTEM_NAMESPACES, systemNamespaces);
+        flags.put(RestoreFlag.FINISHED_JOBS, finishedJobs);
+        flags.put(RestoreFlag.INCLUDE_CLUSTER_RESOURCES, includeClusterResources);
+        flags.put(RestoreFlag.KEEP_SERVICE_ADDRESSES, keepServiceAddresses);
+        flags.put(RestoreFlag.MANAGED_FIELDS, managedFields);
+        flags.put(RestoreFlag.DROP_FINALIZERS, dropFinalizers);
+        flags.put(RestoreFlag.SUSPEND_CRON_JOBS, suspendCronJobs);
+        flags.put(RestoreFlag.SCALE_TO_ZERO, scaleToZero);
+        flags.put(RestoreFlag.IGNORE_WEBHOOKS, ignoreWebhooks);
+        flags.put(RestoreFlag.STOPPED, Boolean.TRUE.equals(stopped));
+        flags.values().removeIf(isOn -> !isOn);
+        return flags.keySet();
     }
 
     /**
@@ -184,17 +168,14 @@ final class PlanOptions {
      *     read
      */
     RestoreOptions options(Selection selection, ObjectSource source, String namespace) {
-        choose(RestoreFlag.STOPPED, Boolean.TRUE.equals(stopped));
-        boolean pruneMore =
-                choices.contains(RestoreFlag.PRUNE_DEFINITIONS) || choices.contains(RestoreFlag.PRUNE_VOLUMES);
-        if (pruneMore && !choices.contains(RestoreFlag.PRUNE)) {
+        if ((pruneDefinitions || pruneVolumes) && !prune) {
             throw new Problem(
                     ExitCode.USAGE,
                     CommandMessage.RESTORE_OPTION_NEEDS,
-                    choices.contains(RestoreFlag.PRUNE_DEFINITIONS) ? "--prune-definitions" : "--prune-volumes",
+                    pruneDefinitions ? "--prune-definitions" : "--prune-volumes",
                     "--prune");
         }
-        if (choices.contains(RestoreFlag.FORCE_CONFLICTS) && existing != ExistingPolicy.MERGE) {
+        if (forceConflicts && existing != ExistingPolicy.MERGE) {
             throw new Problem(
                     ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--force-conflicts", "--existing merge");
         }
@@ -203,7 +184,7 @@ final class PlanOptions {
                 selection,
                 existing,
                 volumes,
-                choices,
+                flags(),
                 statusKinds.stream()
                         .flatMap(word -> source.kinds().find(word).stream())
                         .map(ResourceKind::resourceName)
