@@ -102,6 +102,12 @@ class UnreadableFilesTest extends SimulatedLives {
             return name.equals("config") || name.startsWith("keys/");
         }
 
+        /** Whether a migration has left it for old releases. It is only read to tell a copy from that directory. */
+        boolean isUnused() {
+            return name.equals("volumes/config")
+                    && disk.find("volume-data/config").isPresent();
+        }
+
         @Override
         public String toString() {
             return disk.path.getFileName() + "/" + name;
@@ -181,7 +187,7 @@ class UnreadableFilesTest extends SimulatedLives {
 
             assertThat(machine.monitor.takeMessages().stream().filter(message -> !message.endsWith(" ok")))
                     .as("the notifications of two runs")
-                    .hasSize(isRead ? 1 : 0);
+                    .hasSize(isRead && !file.isUnused() ? 1 : 0);
             if (file.isEssential()) {
                 assertThat(machine.monitor.lastMessage().path("text").asText())
                         .contains("Input/output error", "jangada repository init");
