@@ -38,6 +38,7 @@ final class NodeOutageTest {
     private static final String HALT = "{ touch /run/reached; sleep 3600; }";
     private static final String HALF_WRITTEN =
             "[ $1 != --extract ] || { head -c 2000000 | /usr/bin/tar \"$@\" 2>/dev/null; sync -f .; " + HALT + "; }";
+    private static final String IS_WRITING = "pgrep -f '/data/log; done' >/dev/null";
 
     private final VolumeLab lab = VolumeLab.start(0);
     private final AttachedDisks disks = AttachedDisks.install(lab, 1);
@@ -54,11 +55,12 @@ final class NodeOutageTest {
         lab.close();
     }
 
-    /** Five restores stand at different points when the power fails, and a sixth has just ended. */
+    /** Six restores stand at different points when the power fails, and a seventh has just ended. */
     @Test
     void noPodStartsOnIncompleteDataAfterAPowerFailure(@TempDir Path folder) throws IOException {
         List<Point> points = List.of(
-                new Point("saving", "rbd-ext4", "tar", "[ $1 != --create ] || " + HALT),
+                new Point("saving-ahead", "rbd-ext4", "tar", "[ $1 != --create ] || " + HALT),
+                new Point("saving", "rbd-ext4", "tar", "[ $1 != --create ] || " + IS_WRITING + " || " + HALT),
                 new Point("deleted", "rbd-xfs", "tar", "[ $1 != --extract ] || { sync -f .; " + HALT + "; }"),
                 new Point("half-written", "rbd-ext4", "tar", HALF_WRITTEN),
                 new Point("half-filled", "rbd-xfs", "tar", HALF_WRITTEN),
@@ -80,14 +82,20 @@ final class NodeOutageTest {
                 .hasMessageContaining("needs_recovery");
 
         node.boot();
-        Wait.until(
-                NODE_WAIT_TIMEOUT,
-                () -> ended.podField("/status/containerStatuses/0/restartCount").equals("1"),
-                () -> new LabException(lab.diagnosis()));
+        awaitRestart(ended);
         assertThat(ended.checksumsAtStart()).isEqualTo(checksums);
         lab.kubectl("delete", "namespace", ended.namespace(), "--wait=false");
         for (Restore restore : restores) {
-            assertThat(restore.application.scheduledPods()).isEmpty();
+            if (restore.application.namespace().equals("saving-ahead")) {
+                // Its workload was not stopped yet, and has its own data.
+                awaitRestart(restore.application);
+                assertThat(restore.application.checksumsAtStart())
+                        .isEqualTo(restore.checksums.replace("saving-ahead.bin", "moved.bin"));
+            } else {
+                assertThat(restore.application.scheduledPods())
+                        .as(restore.application.namespace())
+                        .isEmpty();
+            }
             restore.user.succeeds("restore", "resume", restore.user.newestRestore());
             assertThat(restore.application.checksumsAtStart()).isEqualTo(restore.checksums);
             restore.application.scale(0);
@@ -96,6 +104,15 @@ final class NodeOutageTest {
             disks.awaitDetached(restore.application.volume());
             disks.checkFileSystem(restore.application.volume());
         }
+    }
+
+    private void awaitRestart(DiskApplication application) {
+        Wait.until(
+                NODE_WAIT_TIMEOUT,
+                () -> application
+                        .podField("/status/containerStatuses/0/restartCount")
+                        .equals("1"),
+                () -> new LabException(lab.diagnosis()));
     }
 
     private JobsWorkstation backUpAndChange(DiskApplication application, Path folder) throws IOException {
@@ -115,6 +132,9 @@ final class NodeOutageTest {
         boolean isNew = point.name.equals("half-filled");
         if (isNew) {
             application.deleteWithItsVolume();
+        } else if (point.script.contains(IS_WRITING)) {
+            // So a file remains to be saved when the Pod has ended.
+            application.startWriting();
         }
         DiskApplication.wrap(node, point.program, point.script);
         Process process = isNew
