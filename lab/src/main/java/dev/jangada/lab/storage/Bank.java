@@ -50,6 +50,8 @@ public enum Bank {
     public static void createTwoServers(VolumeLab lab, String namespace) {
         lab.apply(namespace, MARIADB.manifest("two-banks.yaml"));
         lab.awaitReady(namespace, "two");
+        // That was only its first container.
+        lab.kubectl("wait", "pod/two", "-n", namespace, "--for=condition=Ready", "--timeout=5m");
     }
 
     /** Starts transfers, which end at the first error, and waits for one. SQLite has no server, so they run in its own Pod. */

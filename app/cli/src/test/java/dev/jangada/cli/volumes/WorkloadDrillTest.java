@@ -500,10 +500,12 @@ final class WorkloadDrillTest {
         lab.kubectl("annotate", "pod", Postgres.POD, "-n", "rough", "jangada.dev/drill-check=true");
         trial.succeeds("backup", "create", "--volumes");
 
+        delayNetworkPolicies();
         var copied = ConcurrentHashMap.<String>newKeySet();
         try (var _ = Background.start(() -> copyIntoEachDrill("pull", copied))) {
             assertThat(run("backup", "drill", "--workloads=rough").code()).isZero();
         }
+        lab.kubectl("delete", "validatingwebhookconfiguration", "silent");
         assertThat(copied).as("before the drill did").hasSize(2);
         assertThat(outcomes(lastDrill()))
                 .containsEntry("rough/db.statefulset", "started: rows-not-checked files-started")
@@ -518,6 +520,24 @@ final class WorkloadDrillTest {
         assertThat(run("backup", "drill", "--workloads=rough/app").code()).isEqualTo(4);
         assertThat(outcomes(lastDrill())).containsEntry("rough/app.pod", "failed: files-restored container-exited");
         lab.deleteNamespace("rough");
+    }
+
+    /** A webhook that never answers holds each drill between its namespace and its Secrets, so that another controller comes first. */
+    private void delayNetworkPolicies() {
+        lab.apply("rough", pod("silent", VolumeLab.SHELL_IMAGE, "exec nc -ll -p 443 -e sleep 60"));
+        lab.apply("rough", """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingWebhookConfiguration
+                metadata: {name: silent}
+                webhooks:
+                  - name: silent.example.com
+                    clientConfig: {url: 'https://%s/'}
+                    rules: [{apiGroups: [networking.k8s.io], apiVersions: [v1], operations: [CREATE], resources: [networkpolicies]}]
+                    failurePolicy: Ignore
+                    timeoutSeconds: 5
+                    sideEffects: None
+                    admissionReviewVersions: [v1]
+                """.formatted(address("rough", "silent")));
     }
 
     /** Imitates a controller that puts a Secret into every new namespace. */
