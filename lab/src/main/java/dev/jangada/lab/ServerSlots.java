@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,9 @@ final class ServerSlots {
 
     static final ServerSlots OF_MACHINE = new ServerSlots(
             Parts.cache().resolve("server-slots"),
-            Math.max(2, Runtime.getRuntime().availableProcessors()));
+            Optional.ofNullable(System.getenv("JANGADA_LAB_SERVERS"))
+                    .map(Integer::parseInt)
+                    .orElse(Math.max(2, Runtime.getRuntime().availableProcessors())));
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -57,7 +60,8 @@ final class ServerSlots {
             Files.createDirectories(file.toAbsolutePath().getParent());
             channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         }
-        for (int slot = 0; slot < count; slot++) {
+        // The highest first, which leaves the others to processes with a lower limit.
+        for (int slot = count - 1; slot >= 0; slot--) {
             FileLock lock = taken.contains(slot) ? null : channel.tryLock(slot, 1, false);
             if (lock != null) {
                 taken.add(slot);
