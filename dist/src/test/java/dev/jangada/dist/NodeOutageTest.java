@@ -147,6 +147,11 @@ final class NodeOutageTest {
             process.destroyForcibly().onExit().join();
             var _ = user.output();
         }
+        if (point.name.equals("saving-ahead")) {
+            assertThat(application.scheduledPods())
+                    .as("the running Pod; on a busy machine, the helper Pod starts too late for the first save")
+                    .isNotEmpty();
+        }
         return new Restore(application, user, checksums);
     }
 
