@@ -267,17 +267,41 @@ final class VolumeHoldsTest {
         assertThat(nights.volumes()).containsExactly("data@103");
     }
 
-    @Test
-    void aRestoredVolumeWhoseFilesHaveAllChangedRaisesNoAlarm() {
-        backUp(DATA);
+    private void restoreToANewVolume() {
         uid = "second";
         ObjectNode volume = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolume");
         volume.putObject("metadata").put("name", "new").putObject("annotations").put("jangada.dev/restored-by", "1");
         persistentVolume = Optional.of(KubeObject.of(volume));
+    }
+
+    @Test
+    void aRestoredVolumeWhoseFilesHaveAllChangedRaisesNoAlarm() {
+        backUp(DATA);
+        restoreToANewVolume();
 
         backUp(1, Optional.of(DATA), 1);
 
         assertThat(holds()).containsExactly("recreated@0");
+    }
+
+    @Test
+    void aRestoredDatabaseThatHasBegunANewJournalRaisesNoAlarm() {
+        backUp(Map.of("catalog", 1000, "table-a", 2000, "journal-1", 9000));
+        restoreToANewVolume();
+
+        backUp(1, Optional.of(Map.of("catalog", 1000, "table-a", 2000, "journal-2", 9000)), 1);
+
+        assertThat(holds()).containsExactly("recreated@0");
+    }
+
+    @Test
+    void aRestoredDatabaseThatWasInitializedAgainRaisesAnAlarm() {
+        backUp(Map.of("catalog", 1000, "table-a", 2000, "journal-1", 9000));
+        restoreToANewVolume();
+
+        backUp(1, Optional.of(Map.of("catalog", 1000, "table-b", 2000, "journal-2", 9000)), 1);
+
+        assertThat(holds()).containsExactly("replaced@0");
     }
 
     @Test

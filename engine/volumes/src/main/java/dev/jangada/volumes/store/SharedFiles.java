@@ -45,9 +45,9 @@ final class SharedFiles {
         return files;
     }
 
-    /** How many of them still exist. */
-    long sameNames() {
-        return sameNames;
+    /** Whether at least half of them still exist. */
+    boolean hasMostNames() {
+        return files > 0 && sameNames * 2 >= files;
     }
 
     /** How much of their size they still have. */

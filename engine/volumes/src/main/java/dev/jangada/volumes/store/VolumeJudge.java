@@ -121,7 +121,7 @@ final class VolumeJudge {
         int before = last.lineage().turnovers();
         return compare(last, content, TURNOVER_SAMPLE)
                 .filter(shared -> shared.files() > 0)
-                .map(shared -> shared.sameNames() * 2 < shared.files() ? Math.min(before + 1, TURNOVERS_OF_A_CACHE) : 0)
+                .map(shared -> shared.hasMostNames() ? 0 : Math.min(before + 1, TURNOVERS_OF_A_CACHE))
                 .orElse(before);
     }
 
@@ -134,13 +134,15 @@ final class VolumeJudge {
         long bytes = record.summary().bytes();
         boolean isSudden = last.summary().bytes() * BackupJudge.RETURN_FACTOR < bytes && !isOtherClaim(held, record);
         // A restore has put the files there, and the application may have changed them all since.
+        // Most of the bytes of a small database are in its journal, which gets a new name at each start.
         boolean wasFilled = held.equals(last)
                 && record.volume().filter(DataMarks::hasRestoredFiles).isPresent();
         return bytes >= needed
                 && compare(held, content, Long.MAX_VALUE)
                         .filter(shared -> !shared.isOtherDatabase() || !isOtherClaim(held, record))
                         .filter(shared ->
-                                (isSudden || wasFilled ? shared.bytesInSameNames() : shared.sameBytes()) >= needed)
+                                (isSudden || wasFilled ? shared.bytesInSameNames() : shared.sameBytes()) >= needed
+                                        || (wasFilled && shared.hasMostNames()))
                         .isPresent();
     }
 
