@@ -243,6 +243,27 @@ final class PauseTest {
         awaitWriting(path);
     }
 
+    /** As the command of a probe does. On cgroup v1, the state of the Pod is then FREEZING again for a moment. */
+    @ParameterizedTest
+    @MethodSource("hierarchies")
+    void aProcessThatEntersAFrozenPodIsNoThaw(String hierarchy) {
+        String path = startWriter(hierarchy, "kubepods/pod1-2/" + MEMBER);
+        node.shell("""
+                cd %s; mkdir runtime
+                setsid -f sh -c 'echo $$ >runtime/cgroup.procs; nice -n 19 sh -c "while :; do :; done" &
+                  while echo $! >kubepods/pod1-2/%s/cgroup.procs; do echo $! >runtime/cgroup.procs; done' </dev/null >/dev/null 2>&1
+                """.formatted(group, MEMBER));
+
+        for (int i = 0; i < 30; i++) {
+            try (Pause pause = pause(lab.host, BUDGET)) {
+                assertThat(pause.run(List.of(), Optional.empty(), Duration.ZERO))
+                        .isEmpty();
+            }
+        }
+
+        awaitWriting(path);
+    }
+
     @Test
     void twoDirectoriesShareOnePause() {
         String first = startWriter();

@@ -17,6 +17,7 @@ refuse() {
 # The guard is the only process that freezes, so nothing is ever frozen without it. It first moves to the control groups of the first
 # process, where the end of a Job or of a login session does not reach it. While the groups are frozen, it starts no program.
 # cgroup v1 misses a process that is just starting another, so the guard repeats its request for as long as its timer runs.
+# It also reports FREEZING again when a process enters a frozen group, as the command of a probe does. That is no thaw.
 guard='
   budget=$1 switch=$2 on=$3 off=$4
   shift 4
@@ -40,7 +41,7 @@ guard='
   result=late
   wait $! && result=whole
   for group; do
-    read -r state <"$group/$switch" && [ "$state" = "$on" ] || result=late
+    read -r state <"$group/$switch" && [ "$state" != "$off" ] || result=late
     echo "$off" >"$group/$switch"
   done
   echo "thawed $result $(($(date +%s%3N) - start))"'
