@@ -195,7 +195,12 @@ final class Simulation implements AutoCloseable {
                 && (isDone || faults.stream().allMatch(Fault::leavesRepositoryAlone));
         check(hasVolumes ? Effect.BACKS_UP_AND_APPLIES_RULES : Effect.APPLIES_RULES);
         afterRun.accept(run);
-        goodRunsInARow = isDone ? goodRunsInARow + 1 : 0;
+        if (run.isEmpty() && goodRunsInARow < 0) {
+            // A kill halves the next share, so catching up after a pause takes one run more.
+            goodRunsInARow--;
+        } else {
+            goodRunsInARow = isDone ? goodRunsInARow + 1 : Math.min(0, goodRunsInARow);
+        }
         if (run.isEmpty()) {
             assertThat(machine.monitor.takePings())
                     .as("guarantee 4: no success ping from a run that is killed")
