@@ -2,9 +2,11 @@ package dev.jangada.lab;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +21,8 @@ public final class Run {
 
     private static final Path ALL =
             Path.of(System.getProperty("java.io.tmpdir"), "jangada-lab-" + System.getProperty("user.name"));
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static boolean swept;
 
@@ -155,14 +159,23 @@ public final class Run {
         }
     }
 
-    /** Deletes a folder and all that is in it. */
-    static void delete(Path folder) throws IOException {
+    /** Deletes a folder and all that is in it. A cancelled command can outlive its server for a moment, and still write there. */
+    static void delete(Path folder) {
+        Wait.until(PATIENCE, () -> tryToDelete(folder), () -> new LabException("something keeps writing to " + folder));
+    }
+
+    private static boolean tryToDelete(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
+        } catch (DirectoryNotEmptyException _) {
+            return false;
         } catch (NoSuchFileException | UncheckedIOException _) {
             // Another JVM's sweep is deleting the same folder.
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        return true;
     }
 }

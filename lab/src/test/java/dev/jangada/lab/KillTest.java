@@ -52,6 +52,20 @@ class KillTest {
         }
     }
 
+    @Test
+    void aFolderIsDeletedAlthoughACommandStillWritesToIt() throws IOException {
+        Path folder = Run.newFolder("written-");
+        Process command = new ProcessBuilder("sh", "-c", "for i in $(seq 5000); do : >$i; done")
+                .directory(folder.toFile())
+                .start();
+        Wait.until(PATIENCE, () -> Files.exists(folder.resolve("1")), () -> new LabException("nothing is written"));
+
+        Run.close(folder);
+
+        awaitEnd(List.of(command.toHandle()));
+        assertThat(folder).doesNotExist();
+    }
+
     private static void awaitEnd(List<ProcessHandle> parts) {
         Wait.until(
                 PATIENCE,
