@@ -233,14 +233,7 @@ final class PauseTest {
                 "for _ in 1 2 3; do setsid -f sh -c 'echo $$ >%s/k8s.io/%s/cgroup.procs; while :; do /missing; done' </dev/null >/dev/null 2>&1; done"
                         .formatted(group, MEMBER));
 
-        for (int i = 0; i < 30; i++) {
-            try (Pause pause = pause(lab.host, BUDGET)) {
-                assertThat(pause.run(List.of(), Optional.empty(), Duration.ZERO))
-                        .isEmpty();
-            }
-        }
-
-        awaitWriting(path);
+        assertEveryPauseHolds(path);
     }
 
     /** As the command of a probe does. On cgroup v1, the state of the Pod is then FREEZING again for a moment. */
@@ -254,13 +247,16 @@ final class PauseTest {
                   while echo $! >kubepods/pod1-2/%s/cgroup.procs; do echo $! >runtime/cgroup.procs; done' </dev/null >/dev/null 2>&1
                 """.formatted(group, MEMBER));
 
+        assertEveryPauseHolds(path);
+    }
+
+    private void assertEveryPauseHolds(String path) {
         for (int i = 0; i < 30; i++) {
             try (Pause pause = pause(lab.host, BUDGET)) {
                 assertThat(pause.run(List.of(), Optional.empty(), Duration.ZERO))
                         .isEmpty();
             }
         }
-
         awaitWriting(path);
     }
 
