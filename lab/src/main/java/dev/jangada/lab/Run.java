@@ -22,7 +22,7 @@ public final class Run {
     private static final Path ALL =
             Path.of(System.getProperty("java.io.tmpdir"), "jangada-lab-" + System.getProperty("user.name"));
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(1);
 
     private static boolean swept;
 
@@ -161,7 +161,10 @@ public final class Run {
 
     /** Deletes a folder and all that is in it. A cancelled command can outlive its server for a moment, and still write there. */
     static void delete(Path folder) {
-        Wait.until(PATIENCE, () -> tryToDelete(folder), () -> new LabException("something keeps writing to " + folder));
+        Wait.until(
+                DELETE_TIMEOUT,
+                () -> tryToDelete(folder),
+                () -> new LabException("something keeps writing to " + folder));
     }
 
     private static boolean tryToDelete(Path folder) {
