@@ -36,6 +36,9 @@ final class ApplyOptions {
     @Nullable
     private String confirmed;
 
+    @Option(names = "--force", descriptionKey = "restore.insist")
+    boolean force;
+
     @Option(
             names = "--wait-for-volumes",
             paramLabel = "TIME",

@@ -133,6 +133,9 @@ final class PlanOptions {
     @Option(names = "--allow-partial", descriptionKey = "restore.allow-partial")
     boolean allowPartial;
 
+    /** From {@link ApplyOptions}: {@code restore plan} has an option of that name for its file. */
+    boolean force;
+
     /** Restores workloads stopped, unless the user has asked otherwise. */
     void stopByDefault() {
         if (stopped == null) {
@@ -156,6 +159,7 @@ final class PlanOptions {
         flags.put(RestoreFlag.SCALE_TO_ZERO, scaleToZero);
         flags.put(RestoreFlag.IGNORE_WEBHOOKS, ignoreWebhooks);
         flags.put(RestoreFlag.STOPPED, Boolean.TRUE.equals(stopped));
+        flags.put(RestoreFlag.FORCE, force);
         flags.values().removeIf(isOn -> !isOn);
         return flags.keySet();
     }

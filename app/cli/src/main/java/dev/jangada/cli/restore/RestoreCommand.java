@@ -105,6 +105,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private RestoreRun planned() {
         SourceName to = apply.cluster().orElse(SourceName.Live.CURRENT);
+        plan.force = apply.force;
         if (rehearsal) {
             // The workloads have the Secrets of production, and may reach its databases.
             plan.stopByDefault();
@@ -133,7 +134,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .filter(mixin -> !NOT_IN_A_PLAN.contains(mixin.getKey()))
                 .flatMap(mixin -> mixin.getValue().options().stream())
                 .map(OptionSpec::longestName);
-        Stream.concat(Stream.of("--from", "--plan", "--namespace"), chosen)
+        Stream.concat(Stream.of("--from", "--plan", "--namespace", "--force"), chosen)
                 .filter(option -> option.equals("--namespace")
                         ? !jangada.globals().namespaces().isEmpty()
                         : spec.commandLine().getParseResult().hasMatchedOption(option))

@@ -50,6 +50,7 @@ class StoredCodesTest {
                         "ignore_webhooks",
                         "verbatim",
                         "stopped",
+                        "force",
                         "volume_data");
     }
 
