@@ -8,6 +8,7 @@ import dev.jangada.cli.common.Version;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.notify.Notifier;
+import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ServedCluster;
 import dev.jangada.server.data.ServedFleet;
 import dev.jangada.server.http.ReverseProxy;
@@ -37,7 +38,7 @@ record WebPages(Jangada jangada, BackupAccessOptions backups, HostAccessOptions 
         var cluster = new ServedCluster(
                 hosts.applyTo(backups.cluster(jangada)).withAbsoluteHints(), allowChanges, options.timeout());
         var isFirst = new AtomicBoolean(true);
-        PageAccess access = options.access(jangada, port);
+        PageAccess access = reportingReloads(options.access(jangada, port));
         try (PageServer server = PageServer.start(access, cluster, (name, link) -> print(isFirst, name, link));
                 Notifier notifier = Notifier.start(
                         cluster.cluster(), server.cluster(), jangada.terminal().locale(), Clock.systemUTC())) {
@@ -61,11 +62,33 @@ record WebPages(Jangada jangada, BackupAccessOptions backups, HostAccessOptions 
                 options.timeout());
         String name = fleet.directory().toString();
         var isFirst = new AtomicBoolean(true);
-        PageAccess access = options.access(jangada, port);
+        PageAccess access = reportingReloads(options.access(jangada, port));
         try (PageServer server = PageServer.start(access, served, link -> print(isFirst, name, link))) {
             tellUsers(server, name, access, options);
             return ServeCommand.untilEnded();
         }
+    }
+
+    private PageAccess reportingReloads(PageAccess access) {
+        Terminal terminal = jangada.terminal();
+        access.users()
+                .ifPresent(users -> users.failures()
+                        .reportTo(problem -> warn(ServeMessage.USERS_REFUSED, problem), () -> {
+                            terminal.note(ServeMessage.RELOADED, users.path().toString());
+                            terminal.flush();
+                        }));
+        access.certificate()
+                .ifPresent(files -> files.failures()
+                        .reportTo(problem -> warn(ServeMessage.CERTIFICATE_NOT_RELOADED, problem), () -> {
+                            terminal.note(ServeMessage.CERTIFICATE_RELOADED);
+                            terminal.flush();
+                        }));
+        return access;
+    }
+
+    private void warn(ServeMessage consequence, Problem reason) {
+        jangada.terminal().warn(consequence, reason);
+        jangada.terminal().flush();
     }
 
     /** If other machines reach the pages, nobody gets in by a link, which would stand in the log of a service. */

@@ -11,8 +11,13 @@ import dev.jangada.problem.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -101,6 +106,25 @@ class ServeFleetTest {
         assertThat(err.toString().replaceAll("\\s+", " "))
                 .containsOnlyOnce("has no cluster")
                 .contains("has no cluster recif,");
+    }
+
+    @Test
+    void theTerminalSaysWhyUsersAreRefused() throws Exception {
+        assertThat(run("serve add-user ana")).isZero();
+        Path users = home.resolve(".config/jangada/users");
+        int port = Ports.free();
+        var process =
+                new ServeProcess(environment(), Pattern.compile("http://.*"), words("--fleet FLEET --port " + port));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-r--r--"));
+            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
+                    .build();
+            assertThat(client.send(request, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(503);
+            assertThat(process.err()).contains("All users and groups are refused", "chmod 600 " + users);
+        } finally {
+            assertThat(process.end()).isZero();
+        }
     }
 
     @Test

@@ -30,10 +30,9 @@ public final class CertificateFiles implements CertificateSource {
     /** What is made here is renewed with the next start of the server after this. */
     private static final Duration LEFT = Duration.ofDays(60);
 
-    private static final System.Logger LOGGER = System.getLogger(CertificateFiles.class.getName());
-
     private final Path certificateFile;
     private final Path keyFile;
+    private final ReloadFailures failures = new ReloadFailures();
     private List<FileTime> times;
     private ServerCertificate certificate;
 
@@ -97,15 +96,19 @@ public final class CertificateFiles implements CertificateSource {
     public synchronized ServerCertificate current() {
         List<FileTime> now = times();
         if (!now.equals(times)) {
-            times = now;
-            try {
-                certificate = read();
-            } catch (Problem halfWritten) {
-                // The old one is good until the other file has changed too.
-                LOGGER.log(System.Logger.Level.WARNING, halfWritten.getMessage());
-            }
+            // The old one is good until both files can be used. A corrected mode changes no time, so each request tries
+            // again.
+            failures.attempt(this::read).ifPresent(renewed -> {
+                certificate = renewed;
+                times = now;
+            });
         }
         return certificate;
+    }
+
+    /** Why the files could not be read again. */
+    public ReloadFailures failures() {
+        return failures;
     }
 
     private List<FileTime> times() {

@@ -6,12 +6,12 @@ import dev.jangada.files.UserText;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.server.http.ReloadFailures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 /**
  * The users and groups of the web UI, one a line: {@code NAME:HASH:GRANTS} for a user with a password, {@code @GROUP:*:GRANTS} for a group
  * that a trusted proxy reports. {@code htpasswd -B} writes users without {@link Grants}, which means {@link Role#VIEW} in all clusters;
- * Apache and nginx ignore that field. The file is read again when it has changed.
+ * Apache and nginx ignore that field.
+ *
+ * <p>The file is read for each question, because a change of its mode or owner leaves its time as it is. While it cannot be used, it has no
+ * users and no groups: the change that broke it may have been meant to revoke someone's access.
  */
 public final class UserFile {
 
@@ -40,18 +43,15 @@ public final class UserFile {
     /** The least length that NIST SP 800-63B asks for. */
     private static final int SHORTEST = 8;
 
-    private static final System.Logger LOGGER = System.getLogger(UserFile.class.getName());
-
     private record Content(Map<String, PageUser> users, Map<String, Grants> groups) {}
 
-    private final Path file;
-    private FileTime time;
-    private Content content;
+    private static final Content NOBODY = new Content(Map.of(), Map.of());
 
-    private UserFile(Path file, FileTime time, Content content) {
+    private final Path file;
+    private final ReloadFailures failures = new ReloadFailures();
+
+    private UserFile(Path file) {
         this.file = file;
-        this.time = time;
-        this.content = content;
     }
 
     /**
@@ -60,12 +60,11 @@ public final class UserFile {
      * @throws Problem if it cannot be read, has an invalid line or no entry at all, or others can read it
      */
     public static UserFile of(Path file) {
-        FileTime time = time(file);
         Content content = read(file);
         if (content.users().isEmpty() && content.groups().isEmpty()) {
             throw new Problem(ExitCode.USAGE, LoginMessage.NO_USERS, file);
         }
-        return new UserFile(file, time, content);
+        return new UserFile(file);
     }
 
     public Path path() {
@@ -95,18 +94,18 @@ public final class UserFile {
         return !current().groups().isEmpty();
     }
 
-    private synchronized Content current() {
-        FileTime now = time(file);
-        if (!now.equals(time)) {
-            time = now;
-            try {
-                content = read(file);
-            } catch (Problem unreadable) {
-                // A typing mistake signs out none of the others.
-                LOGGER.log(System.Logger.Level.WARNING, unreadable.getMessage());
-            }
-        }
-        return content;
+    /** Whether the file can be used as it is now. */
+    public boolean isUsable() {
+        return failures.attempt(() -> read(file)).isPresent();
+    }
+
+    /** Why the file could not be read again. */
+    public ReloadFailures failures() {
+        return failures;
+    }
+
+    private Content current() {
+        return failures.attempt(() -> read(file)).orElse(NOBODY);
     }
 
     /**
@@ -166,7 +165,7 @@ public final class UserFile {
     private static boolean replace(Path file, Predicate<String> isOld, String entry) {
         var lines = new ArrayList<String>();
         if (Files.exists(file)) {
-            // An invalid file is reported, because the server would ignore the new line too.
+            // An invalid file is reported, because the server would refuse the new user too.
             var _ = read(file);
             lines.addAll(lines(file));
         }
@@ -182,14 +181,6 @@ public final class UserFile {
             throw new Problem(e, ExitCode.FAILED, LoginMessage.USERS_NOT_WRITTEN, file, FileFailure.reason(e));
         }
         return isKnown;
-    }
-
-    private static FileTime time(Path file) {
-        try {
-            return Files.getLastModifiedTime(file);
-        } catch (IOException missing) {
-            return FileTime.fromMillis(0);
-        }
     }
 
     private static List<String> lines(Path file) {

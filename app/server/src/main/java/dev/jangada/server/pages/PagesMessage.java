@@ -16,6 +16,7 @@ enum PagesMessage implements Message {
     WRONG_PASSWORD,
     TOO_MANY_ATTEMPTS,
     SESSION_ENDED,
+    USERS_UNUSABLE,
     PROGRAM_NEEDS_USER,
     NO_ROLE,
     NO_GROUP

@@ -52,6 +52,7 @@ final class SignIn {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int TOO_MANY = 429;
+    private static final int UNAVAILABLE = 503;
     private static final int SECONDS_PER_MINUTE = 60;
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -83,7 +84,7 @@ final class SignIn {
                 session -> isCurrent(access, session.account()));
     }
 
-    /** A session ends when its user is removed, or gets another password or role. Users of a proxy are checked with each request. */
+    /** A session ends when its user is removed, gets another password or role, or cannot be looked up. Users of a proxy are checked with each request. */
     private static boolean isCurrent(PageAccess access, PageUser account) {
         return account.isLocal()
                 || account.isFromProxy()
@@ -91,6 +92,10 @@ final class SignIn {
                         .flatMap(users -> users.find(account.name()))
                         .filter(account::equals)
                         .isPresent();
+    }
+
+    private boolean areUsersUnusable() {
+        return access.users().filter(users -> !users.isUsable()).isPresent();
     }
 
     /** A local user comes first, so that an emergency account works through the proxy too. */
@@ -150,7 +155,8 @@ final class SignIn {
 
     private void begin(Request request, Response response, Form form, LocaleFormat format) throws IOException {
         Request wanted = Request.forPage(request.parameter(TO));
-        if (passwords.isEmpty()) {
+        // Without a usable file, a right password must not count as a wrong one.
+        if (passwords.isEmpty() || areUsersUnusable()) {
             show(request, response, UNAUTHORIZED, wanted, Optional.empty());
             return;
         }
@@ -245,6 +251,11 @@ final class SignIn {
             return signedIn;
         }
         LocaleFormat format = writer.format(request);
+        if (areUsersUnusable()) {
+            String why = format.text(PagesMessage.USERS_UNUSABLE);
+            response.send(UNAVAILABLE, TEXT, (why + "\n").getBytes(StandardCharsets.UTF_8));
+            return Optional.empty();
+        }
         String header = request.header("Authorization");
         if (passwords.isPresent() && !header.isEmpty()) {
             PasswordSignIn.Attempt attempt = passwords.get().checkBasic(header, request.client());
@@ -284,8 +295,14 @@ final class SignIn {
         Address here = Address.of(PATH).with(TO, PageContext.address(wanted).toString());
         Address other = here.with(PageContext.LANGUAGE, format.otherLanguage().toLanguageTag());
         Address form = here.with(PageContext.LANGUAGE, request.parameter(PageContext.LANGUAGE));
+        // Anyone can open this page, so only the terminal names the file and its fault.
+        boolean isUnusable = areUsersUnusable();
+        Html content = content(form, isUnusable ? Optional.of(format.text(PagesMessage.USERS_UNUSABLE)) : note);
         writer.send(
-                response, status, format, writer.frame("", Optional.empty()).alone(format, other, content(form, note)));
+                response,
+                isUnusable ? UNAVAILABLE : status,
+                format,
+                writer.frame("", Optional.empty()).alone(format, other, content));
     }
 
     private Html content(Address form, Optional<String> note) {

@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,13 +66,43 @@ class UserFileTest {
     }
 
     @Test
-    void aChangedFileCountsAtOnceAndAMistakeInItSignsNobodyOut() throws IOException {
-        UserFile users = UserFile.of(file(HTPASSWD + ":restore\n"));
+    void aChangedFileCountsAtOnceEvenWithTheSameTime() throws IOException {
+        Path file = file(HTPASSWD + ":restore\n");
+        UserFile users = UserFile.of(file);
         assertThat(users.find("myName").orElseThrow().role()).isEqualTo(Role.RESTORE);
-        var _ = file(HTPASSWD + ":restroe\n");
-        assertThat(users.find("myName").orElseThrow().role()).isEqualTo(Role.RESTORE);
-        var _ = file("other" + HTPASSWD + "\n");
+        FileTime time = Files.getLastModifiedTime(file);
+        Files.setLastModifiedTime(file("other" + HTPASSWD + "\n"), time);
         assertThat(users.find("myName")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mode, USERS_OPEN", "typo, BAD_ROLE", "deleted, USERS_MISSING", "directory, USERS_UNREADABLE"})
+    void aFileThatCannotBeUsedAdmitsNobodyAndIsReportedOnce(String fault, LoginMessage reason) throws IOException {
+        String lines = HTPASSWD + ":admin\n@ops:*:admin\n";
+        Path file = file(lines);
+        UserFile users = UserFile.of(file);
+        var reported = new ArrayList<Problem>();
+        var recoveries = new AtomicInteger();
+        users.failures().reportTo(reported::add, recoveries::incrementAndGet);
+        switch (fault) {
+            case "mode" -> Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            case "typo" -> file(lines + "@shop:*:veiw\n");
+            case "deleted" -> Files.delete(file);
+            default -> {
+                Files.delete(file);
+                Files.createDirectory(file);
+            }
+        }
+        assertThat(users.isUsable()).isFalse();
+        assertThat(users.find("myName")).isEmpty();
+        assertThat(users.grantsOf(List.of("ops"))).isEqualTo(Grants.NONE);
+        assertThat(reported).singleElement().matches(problem -> problem.is(reason));
+
+        Files.deleteIfExists(file);
+        var _ = file(lines);
+        assertThat(users.find("myName")).isPresent();
+        assertThat(users.isUsable()).isTrue();
+        assertThat(recoveries).hasValue(1);
     }
 
     @ParameterizedTest

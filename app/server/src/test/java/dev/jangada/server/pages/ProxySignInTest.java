@@ -157,6 +157,18 @@ class ProxySignInTest {
         assertThat(status(frame("interns"))).isEqualTo(403);
     }
 
+    @Test
+    void groupsHaveNoAccessWhileTheUsersFileIsGone() throws Exception {
+        assertThat(status(frame("operações"))).isEqualTo(404);
+        Path away = Files.move(users, users.resolveSibling("away"));
+        try {
+            assertThat(status(frame("operações"))).isEqualTo(503);
+        } finally {
+            Files.move(away, users);
+        }
+        assertThat(status(frame("operações"))).isEqualTo(404);
+    }
+
     @ParameterizedTest
     @CsvSource({"ana, 404", "rui, 403"})
     void localUsersSignInWithAndWithoutTheProxy(String user, int status) throws Exception {

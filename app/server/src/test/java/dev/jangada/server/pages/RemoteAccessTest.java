@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -154,6 +155,30 @@ class RemoteAccessTest {
             HttpResponse<String> answer = browser.get("/nothing");
             assertThat(answer.statusCode()).isEqualTo(401);
             assertThat(answer.body()).contains("Your session has expired");
+        } finally {
+            write(before);
+        }
+    }
+
+    @Test
+    void whileTheUsersFileIsInvalidSessionsPasswordsAndProgramsAreRefused() throws Exception {
+        String before = Files.readString(users);
+        try (BrowserSession browser = browser()) {
+            assertThat(signIn(browser, "", "ana").statusCode()).isEqualTo(200);
+            write("rui:" + HASH + ":veiw\n");
+            var answers = new ArrayList<>(List.of(browser.get("/backups"), signIn(browser, "", "ana")));
+            // More than the limit for wrong passwords, as Prometheus would send: ana:myPassword.
+            for (int i = 0; i < 12; i++) {
+                answers.add(browser.get("/metrics", "Authorization", "Basic YW5hOm15UGFzc3dvcmQ="));
+            }
+            for (HttpResponse<String> answer : answers) {
+                assertThat(answer.statusCode()).isEqualTo(503);
+                assertThat(answer.body())
+                        .contains("cannot use its users file")
+                        .doesNotContain("production", "veiw", users.toString());
+            }
+            write(before);
+            assertThat(signIn(browser, "", "ana").statusCode()).isEqualTo(200);
         } finally {
             write(before);
         }
