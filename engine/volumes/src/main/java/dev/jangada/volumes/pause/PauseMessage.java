@@ -18,6 +18,7 @@ public enum PauseMessage implements Message {
     PAUSE_STRICT_PROBE,
     LIMIT_OF_PROBE,
     LIMIT_OF_GRACE_PERIOD,
+    LIMIT_OF_SENTINEL,
     PAUSE_LEFT_OUT,
     NO_COMMON_INSTANT,
     GROUP_OFF,

@@ -2,6 +2,7 @@ package dev.jangada.volumes.pause;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.files.UserText;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.remote.Pause;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.HostScript;
@@ -9,6 +10,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.OnOff;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
 import java.time.Duration;
@@ -38,6 +40,9 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
     public static final int MAX_PODS = 12;
 
     private static final int DEFAULT_GRACE_SECONDS = 30;
+
+    /** The down-after-milliseconds of Spotahome's operator, after which Redis Sentinel replaces a master. */
+    private static final Duration SENTINEL_TIMEOUT = Duration.ofSeconds(5);
 
     /** A shorter pause ends before its commands have started. */
     private static final Duration MIN_BUDGET = Duration.ofMillis(250);
@@ -169,7 +174,7 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
         return new Target(List.of(pod), new Pause.Groups("[a-z-]*pod" + uid + "([.]slice)?", ids), budget);
     }
 
-    /** The shortest of the setting, and of the times that the probes and the grace period allow. */
+    /** The shortest of the setting, and of the times that the probes, Redis Sentinel and the grace period allow. */
     private static Pause.Budget budget(JsonNode pod, Duration setting) {
         String name = VolumeApi.name(pod);
         var limits = new ArrayList<>(List.of(Pause.Budget.configured(setting)));
@@ -178,6 +183,14 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
                 .filter(JsonNode::isObject)
                 .forEach(probe -> limits.add(
                         new Pause.Budget(toleratedBy(probe), LocalizedMessage.of(PauseMessage.LIMIT_OF_PROBE, name))));
+        // Its Sentinels run in other Pods, so nothing here shows whether it has any.
+        if (Pods.containers(pod)
+                .map(Pods::imageName)
+                .flatMap(image -> Database.ofImage(image).stream())
+                .anyMatch(database -> database.kind() == DatabaseKind.REDIS)) {
+            limits.add(new Pause.Budget(
+                    SENTINEL_TIMEOUT.dividedBy(2), LocalizedMessage.of(PauseMessage.LIMIT_OF_SENTINEL, name)));
+        }
         // SIGTERM waits for the thaw, but SIGKILL does not. Without a grace period, there is no shutdown to protect.
         Duration grace =
                 Duration.ofSeconds(pod.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS));

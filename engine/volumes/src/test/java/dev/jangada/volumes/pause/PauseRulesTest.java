@@ -83,6 +83,8 @@ class PauseRulesTest {
         /spec              | 'terminationGracePeriodSeconds': 3                    | 1500 | LIMIT_OF_GRACE_PERIOD
         /spec              | 'terminationGracePeriodSeconds': 0                    | 5000 | PAUSE_LIMIT_OF_SETTING
         /spec/containers/0 | 'livenessProbe': {'httpGet': {}, 'periodSeconds': 2}  | 2500 | LIMIT_OF_PROBE
+            /spec/containers/0 | 'image': 'redis:6.2.6-alpine'                        | 2500 | LIMIT_OF_SENTINEL
+            /spec/containers/0 | 'image': 'docker.io/bitnami/valkey:8'                | 2500 | LIMIT_OF_SENTINEL
         """)
     void theAdviceNamesTheLimitThatCounts(String pointer, String fields, long millis, String advice) {
         Pause.Budget budget =
