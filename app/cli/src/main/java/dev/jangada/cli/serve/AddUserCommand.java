@@ -11,13 +11,14 @@ import dev.jangada.server.login.UserFile;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code jangada serve add-user}: adds a user of the web pages, or gives one a new password and role. The password is typed, or is the first
+ * {@code jangada serve add-user}: adds a user of the web pages, or gives one a new password and, with {@code --role}, new roles. The password is typed, or is the first
  * line of standard input: arguments can be read by all users of a machine.
  */
 @Command(name = "add-user")
@@ -29,7 +30,8 @@ final class AddUserCommand implements Callable<Integer> {
     private String name;
 
     @Option(names = "--role", paramLabel = "ROLE", descriptionKey = "serve.user.role")
-    private String role = Role.VIEW.word();
+    @Nullable
+    private String role;
 
     @Mixin
     private UsersFileOption users;
@@ -42,11 +44,16 @@ final class AddUserCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path file = users.fileToChange(jangada);
-        Grants granted = grants(jangada, role, () -> UserFile.userGrants(file, name));
+        Grants previous = UserFile.userGrants(file, name);
+        boolean keepsRoles = role == null && !previous.equals(Grants.NONE);
+        Grants granted =
+                keepsRoles ? previous : grants(jangada, role == null ? Role.MONITOR.word() : role, () -> previous);
         boolean wasKnown = UserFile.put(file, name, password(), granted);
         jangada.terminal()
                 .note(
-                        wasKnown ? ServeMessage.USER_CHANGED : ServeMessage.USER_ADDED,
+                        keepsRoles
+                                ? ServeMessage.PASSWORD_CHANGED
+                                : wasKnown ? ServeMessage.USER_CHANGED : ServeMessage.USER_ADDED,
                         name,
                         granted.toString(),
                         file.toString());

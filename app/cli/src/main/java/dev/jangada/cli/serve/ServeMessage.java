@@ -19,6 +19,7 @@ enum ServeMessage implements Message {
     BAD_ROLE,
     USER_ADDED,
     USER_CHANGED,
+    PASSWORD_CHANGED,
     USERS_REFUSED,
     CERTIFICATE_NOT_RELOADED,
     RELOADED,

@@ -108,6 +108,23 @@ class ServeFleetTest {
                 .contains("has no cluster recif,");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                              | ''                      | monitor
+            --cluster natal                 | ''                      | natal=monitor
+            --role admin                    | ''                      | admin
+            --role natal=view,recife=admin  | --cluster natal         | natal=view,recife=admin
+            --role natal=view               | --cluster recife        | natal=view
+            """)
+    void aNewUserMayMonitorAndANewPasswordKeepsTheRoles(String first, String second, String roles) throws Exception {
+        Path users = home.resolve(".config/jangada/users");
+        assertThat(run(("serve add-user ana --fleet FLEET " + first).strip())).isZero();
+        String before = Files.readString(users);
+        assertThat(before).endsWith(":" + roles + "\n");
+        assertThat(run(("serve add-user ana --fleet FLEET " + second).strip())).isZero();
+        assertThat(Files.readString(users)).isNotEqualTo(before).hasLineCount(1).endsWith(":" + roles + "\n");
+    }
+
     @Test
     void theTerminalSaysWhyUsersAreRefused() throws Exception {
         assertThat(run("serve add-user ana")).isZero();

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * The users and groups of the web UI, one a line: {@code NAME:HASH:GRANTS} for a user with a password, {@code @GROUP:*:GRANTS} for a group
- * that a trusted proxy reports. {@code htpasswd -B} writes users without {@link Grants}, which means {@link Role#VIEW} in all clusters;
- * Apache and nginx ignore that field.
+ * that a trusted proxy reports. {@code htpasswd -B} writes users without {@link Grants}, which means {@link Role#MONITOR} in all clusters.
+ * It also drops that field when it changes a password, which must not raise anyone's role. Apache and nginx ignore the field.
  *
  * <p>The file is read for each question, because a change of its mode or owner leaves its time as it is. While it cannot be used, it has no
  * users and no groups: the change that broke it may have been meant to revoke someone's access.
@@ -219,7 +219,9 @@ public final class UserFile {
             throw new Problem(ExitCode.USAGE, LoginMessage.BAD_LINE, file, number);
         }
         return new PageUser(
-                parts[0], parts[1], parts.length < 3 ? Grants.everywhere(Role.VIEW) : grants(file, number, parts[2]));
+                parts[0],
+                parts[1],
+                parts.length < 3 ? Grants.everywhere(Role.MONITOR) : grants(file, number, parts[2]));
     }
 
     private static Grants grants(Path file, int number, String text) {

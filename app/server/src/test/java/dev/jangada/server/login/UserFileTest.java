@@ -49,11 +49,11 @@ class UserFileTest {
     }
 
     @Test
-    void usersOfHtpasswdMayLookAndOthersMayMore() throws IOException {
+    void usersOfHtpasswdMayMonitorAndOthersMayMore() throws IOException {
         Path file = file("# from nginx\n\n" + HTPASSWD + "\n");
         assertThat(UserFile.put(file, "ana", "jangada-no-mar", Role.ADMIN)).isFalse();
         UserFile users = UserFile.of(file);
-        assertThat(users.find("myName").orElseThrow().role()).isEqualTo(Role.VIEW);
+        assertThat(users.find("myName").orElseThrow().role()).isEqualTo(Role.MONITOR);
         assertThat(users.find("ana").orElseThrow().role()).isEqualTo(Role.ADMIN);
         assertThat(users.find("")).isEmpty();
         assertThat(Files.readString(file)).startsWith("# from nginx\n\n" + HTPASSWD + "\nana:$2y$");

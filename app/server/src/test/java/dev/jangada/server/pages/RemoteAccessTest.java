@@ -150,7 +150,9 @@ class RemoteAccessTest {
         String before = Files.readString(users);
         try (BrowserSession browser = browser()) {
             assertThat(signIn(browser, "", "rui").statusCode()).isEqualTo(200);
-            assertThat(browser.get("/nothing").statusCode()).isEqualTo(404);
+            assertThat(browser.get("/nothing").statusCode())
+                    .as("signed in, and without a role in the file a monitor")
+                    .isEqualTo(403);
             write(before.replace("rui:", "eva:"));
             HttpResponse<String> answer = browser.get("/nothing");
             assertThat(answer.statusCode()).isEqualTo(401);
