@@ -28,10 +28,6 @@ clusters: {}
 #        url: s3:https://s3.example.org/backups/production
 #      # Without settings.hosts, privileged Jobs in kube-system read the volumes, with the image above.
 #      volumes:
-#        # Keep the copies of databases consistent.
-#        pause: true
-#        pauseTogether: true
-#        databaseCommands: true
 #        jobs:
 #          # Optional, and faster: a key of the Secret, with S3 credentials that are limited to the volume data.
 #          credentialsFile: volume-credentials

@@ -43,7 +43,9 @@ rules:
   resources: ["volumesnapshots"]
   verbs: ["create", "patch", "delete"]
 {{- $on := list "true" "yes" "on" "always" }}
-{{- if and (kindIs "map" $settings.volumes) (or (has (lower (toString $settings.volumes.hooks)) $on) (has (lower (toString $settings.volumes.databaseCommands)) $on)) }}
+{{- $volumes := kindIs "map" $settings.volumes | ternary $settings.volumes dict }}
+{{- if or (has (lower (toString $volumes.hooks)) $on) (not (include "jangada.isOff" $volumes.databaseCommands)) }}
+# Database commands and hooks run in the Pods.
 - apiGroups: [""]
   resources: ["pods/exec"]
   verbs: ["create"]

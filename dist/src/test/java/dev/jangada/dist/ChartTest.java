@@ -147,9 +147,9 @@ final class ChartTest {
 
         assertThat(role("true", "{hooks: always}")).contains("volumesnapshots", "pods/exec");
         assertThat(role("true", "{hooks: true}")).contains("pods/exec");
-        assertThat(role("true", "{hooks: false}")).doesNotContain("pods/exec");
-        assertThat(role("false", "true")).contains("volumesnapshots").doesNotContain("pods/exec");
-        assertThat(role("false", "{}")).contains("volumesnapshots").doesNotContain("pods/exec");
+        assertThat(role("true", "{databaseCommands: false}")).doesNotContain("pods/exec");
+        assertThat(role("false", "true")).contains("volumesnapshots", "pods/exec");
+        assertThat(role("false", "{}")).contains("volumesnapshots", "pods/exec");
         assertThat(role("{hooks: always}", "false")).doesNotContain("create");
     }
 

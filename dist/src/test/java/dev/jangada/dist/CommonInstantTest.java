@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CommonInstantTest {
 
     private static final int ROUNDS = Integer.getInteger("jangada.rounds", 3);
-    private static final String ALONE = "pause: true, maxPause: 15s, ";
-    private static final String TOGETHER = ALONE + "pauseTogether: true, ";
+    private static final String ALONE = "pauseTogether: false, maxPause: 15s, ";
+    private static final String TOGETHER = "maxPause: 15s, ";
 
     private final VolumeLab lab = VolumeLab.start(1);
 

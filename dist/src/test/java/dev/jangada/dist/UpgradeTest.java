@@ -117,8 +117,8 @@ final class UpgradeTest {
             upgradeAfterTwoDays();
 
             assertThat(json(backups.jangada("volumes list -n busy -o json")).findValuesAsText("consistency"))
-                    .as("a Pod that keeps writing is not paused")
-                    .containsOnly("live");
+                    .as("a Pod that keeps writing is paused, although the old settings do not ask for it")
+                    .containsOnly("paused");
             assertThat(backups.jangada("status --timeout 120s"))
                     .containsPattern("second copy +on")
                     .containsPattern("object lock +on")
@@ -148,16 +148,18 @@ final class UpgradeTest {
         var billing = new Postgres(lab, "billing");
         billing.create("local-path");
         billing.startLoad();
-        // A common pause would stop this quiet Pod together with the database.
-        lab.apply("billing", SetupTest.SHOP);
+        // Only a common pause stops this Pod, which writes too rarely to need one of its own.
+        lab.apply(
+                "billing",
+                SetupTest.SHOP.replace("[sleep, \"86400\"]", "[sh, -c, 'while date >>/data/log; do sleep 240; done']"));
         var _ = lab.awaitReady("billing", "web-0");
-        lab.exec("billing", "web-0", "echo paid >/data/receipt");
         long ordersBefore = billing.orders();
 
         upgradeAfterTwoDays();
 
-        for (State state :
-                states.stream().filter(state -> !state.source().contains("@")).toList()) {
+        List<State> nights =
+                states.stream().filter(state -> !state.source().contains("@")).toList();
+        for (State state : nights) {
             JsonNode volumes = json(backups.jangada(
                             "backup show -o json " + state.source().replace("backup:", "")))
                     .path("volumes");
@@ -167,7 +169,8 @@ final class UpgradeTest {
                                     volume.path("consistency").asText().equals("paused"))
                             .map(volume -> volume.path("name").asText()))
                     .as("%s", volumes)
-                    .containsExactly(Postgres.CLAIM);
+                    .contains(Postgres.CLAIM)
+                    .hasSize(state.equals(nights.getLast()) ? 2 : 1);
             assertThat(volumes.has("images")).isFalse();
         }
         assertThat(backups.jangada("status --timeout 120s"))

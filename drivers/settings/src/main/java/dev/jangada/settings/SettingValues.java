@@ -187,6 +187,7 @@ final class SettingValues {
     }
 
     private VolumeSettings volumes() {
+        boolean pauses = !Boolean.FALSE.equals(value(VOLUMES_PAUSE));
         return new VolumeSettings(
                 Boolean.TRUE.equals(value(VOLUMES)),
                 "annotated".equals(value(VOLUMES_SELECT)),
@@ -196,9 +197,9 @@ final class SettingValues {
                 list(VOLUMES_EXCLUDE_STORAGE_CLASSES),
                 list(VOLUMES_EXCLUDE_PATHS),
                 as(VOLUMES_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
-                Optional.of(span(VOLUMES_MAX_PAUSE)).filter(_ -> Boolean.TRUE.equals(value(VOLUMES_PAUSE))),
-                Boolean.TRUE.equals(value(VOLUMES_PAUSE_TOGETHER)),
-                Boolean.TRUE.equals(value(VOLUMES_DATABASE_COMMANDS)),
+                Optional.of(span(VOLUMES_MAX_PAUSE)).filter(_ -> pauses),
+                pauses && !Boolean.FALSE.equals(value(VOLUMES_PAUSE_TOGETHER)),
+                !Boolean.FALSE.equals(value(VOLUMES_DATABASE_COMMANDS)),
                 Boolean.TRUE.equals(value(VOLUMES_HOOKS)),
                 !"never".equals(value(VOLUMES_SNAPSHOTS)),
                 as(VOLUMES_BANDWIDTH, ByteRate.class).stream()

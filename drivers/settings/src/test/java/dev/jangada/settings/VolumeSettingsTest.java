@@ -34,6 +34,24 @@ class VolumeSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true                                  | true  | true  | true
+            {pause: true, databaseCommands: true} | true  | true  | true
+            {pause: false}                        | false | false | true
+            {pause: never, pauseTogether: true}   | false | false | true
+            {pauseTogether: false}                | true  | false | true
+            {databaseCommands: false}             | true  | true  | false
+            """)
+    void databasesAreProtectedUnlessThatIsSwitchedOff(
+            String section, boolean pauses, boolean together, boolean commands) throws IOException {
+        VolumeSettings volumes = read("volumes: " + section).settings().volumes();
+
+        assertThat(volumes.maxPause().isPresent()).isEqualTo(pauses);
+        assertThat(volumes.pauseTogether()).isEqualTo(together);
+        assertThat(volumes.databaseCommands()).isEqualTo(commands);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"cluster:", "volumes: false"})
     void volumesAreDisabledOtherwise(String text) throws IOException {
         assertThat(read(text).settings()).isEqualTo(Settings.DEFAULT);

@@ -134,6 +134,7 @@ final class BackupCreateCommand implements Callable<Integer> {
                 }
                 VolumeRunView.printFailure(terminal, run, id);
             });
+            result.unprotected().ifPresent(terminal::warn);
             json.put("whole", result.isWhole()).put("volumesOmitted", result.areVolumesOmitted());
             if (result.areVolumesOmitted()) {
                 terminal.note(BackupCommandMessage.CREATED_WITHOUT_VOLUMES, id);

@@ -38,14 +38,14 @@ final class ApplicationsTest {
         lab.close();
     }
 
-    private static void allowPauses(Path folder) throws IOException {
-        Files.writeString(
-                folder.resolve("jangada.yaml"), "  pause: true\n  maxPause: 15s\n", StandardOpenOption.APPEND);
+    private static void setPause(Path folder, String setting) throws IOException {
+        Path file = folder.resolve("jangada.yaml");
+        Files.writeString(file, Files.readString(file).replace("  pause: false\n", "") + "  " + setting + "\n");
     }
 
     /** Backs up, and returns {@code NAME CONSISTENCY} for each volume, with a mark if it is not protected. */
-    private static List<String> backUp(VolumeTrial trial) {
-        return trial.backup().values().stream()
+    private static List<String> backUp(VolumeTrial trial, int exitCode) {
+        return trial.backup(exitCode).values().stream()
                 .map(volume -> volume.path("name").asText() + " "
                         + volume.path("consistency").asText()
                         + (volume.path("unprotected").asBoolean() ? "!" : ""))
@@ -65,16 +65,16 @@ final class ApplicationsTest {
     void deletedKeysReturnOnlyIfAllMembersOfAnEtcdAreRestored(@TempDir Path folder) throws IOException {
         startEtcd();
         VolumeTrial trial = VolumeTrial.create(lab, "store", folder, "never");
-        allowPauses(folder);
+        setPause(folder, "maxPause: 15s");
         etcdctl(0, "put", "order/1", "paid");
         SystemdHost node = lab.cluster().host("node1");
         var _ = node.shell("systemd-run --unit=writer sh -c 'while sleep 0.1; do %s --endpoints=%s put tick tock; done'"
                 .formatted(lab.cluster().share("etcdctl"), url(0, 12000)));
 
-        assertThat(backUp(trial)).containsExactly("data-etcd-0 live!", "data-etcd-1 live!", "data-etcd-2 live!");
+        assertThat(backUp(trial, 3)).containsExactly("data-etcd-0 live!", "data-etcd-1 live!", "data-etcd-2 live!");
         assertThat(findings(trial)).contains("kubectl annotate pvc -n store data-etcd-0 jangada.dev/pause=true");
         lab.kubectl("annotate", "pvc", "--all", "-n", "store", "jangada.dev/pause=true");
-        assertThat(backUp(trial)).containsExactly("data-etcd-0 paused", "data-etcd-1 paused", "data-etcd-2 paused");
+        assertThat(backUp(trial, 0)).containsExactly("data-etcd-0 paused", "data-etcd-1 paused", "data-etcd-2 paused");
         var _ = node.shell("systemctl stop writer");
         etcdctl(0, "del", "order/1");
 
@@ -190,13 +190,14 @@ final class ApplicationsTest {
         startWriter("pages", "echo $RANDOM 1<>/data/file");
         lab.awaitReady("mixed", Postgres.POD);
         VolumeTrial trial = VolumeTrial.create(lab, "mixed", folder, "never");
+        setPause(folder, "pause: false");
 
-        assertThat(backUp(trial)).containsExactly("data-db-0 live!", "log live", "pages live!");
+        assertThat(backUp(trial, 3)).containsExactly("data-db-0 live!", "log live", "pages live!");
         assertThat(findings(trial)).contains("no data directory in any PVC");
         assertThat(trial.succeeds("backup", "show", "latest")).containsIgnoringWhitespaces("overwritten in place");
 
-        allowPauses(folder);
-        assertThat(backUp(trial)).containsExactly("data-db-0 live!", "log paused", "pages paused");
+        setPause(folder, "maxPause: 15s");
+        assertThat(backUp(trial, 3)).containsExactly("data-db-0 live!", "log paused", "pages paused");
         assertThat(trial.succeeds("volumes", "restore", "--all", "-n", "mixed", "--from=backup:latest", "--dry-run"))
                 .containsIgnoringWhitespaces("mixed/data-db-0 is not protected", "no data directory in any PVC");
 

@@ -54,6 +54,9 @@ final class DatabasesTest {
     /** Makes a pass take as long as that of a larger database. */
     private static final String SLOW = "bandwidth: 15MB";
 
+    private static final String[] BACKUP = {"backup", "create", "--no-etcd", "--no-hosts", "--volumes", "--output=json"
+    };
+
     private VolumeLab lab;
     private BackupFixture backups;
     private VolumeTrial trial;
@@ -96,8 +99,15 @@ final class DatabasesTest {
     }
 
     private Map<String, JsonNode> backup() {
-        return BackupFixture.json(
-                        trial.succeeds("backup", "create", "--no-etcd", "--no-hosts", "--volumes", "--output=json"))
+        return backup(0);
+    }
+
+    private Map<String, JsonNode> backup(int code) {
+        return stored(trial.exits(code, BACKUP));
+    }
+
+    private static Map<String, JsonNode> stored(String json) {
+        return BackupFixture.json(json)
                 .at("/volumes/stored")
                 .valueStream()
                 .collect(Collectors.toMap(stored -> stored.path("name").asText(), stored -> stored));
@@ -154,7 +164,7 @@ final class DatabasesTest {
     @Test
     @Order(2)
     void withoutThePauseCopiesAreWrongAndJangadaSaysSo() throws IOException {
-        volumes(SLOW + ", includeNamespaces: [bank]");
+        volumes(SLOW + ", pause: false, databaseCommands: false, includeNamespaces: [bank]");
         assertThat(trial.succeeds("volumes", "plan"))
                 .contains("Not protected", "bank/data-sqlite-0", "bank/log-postgres-0");
 
@@ -192,8 +202,8 @@ final class DatabasesTest {
                     .content()
                     .contains("pause: true", "databaseCommands: true")
                     .doesNotContain("\ndrill:");
-            volumes("pause: true, includeNamespaces: [bank]");
-            assertThat(backup().values().stream()
+            volumes("includeNamespaces: [bank]");
+            assertThat(backup(3).values().stream()
                             .filter(volume ->
                                     !volume.path("consistency").asText().equals("paused"))
                             .map(volume -> volume.path("name").asText() + " " + volume.path("unprotected")))
@@ -213,10 +223,13 @@ final class DatabasesTest {
         List<Bank> large = List.of(Bank.POSTGRES, Bank.MARIADB, Bank.MONGODB);
         // A sparse file that was just written is as much to stage as a large table.
         large.forEach(bank -> lab.exec(BANK, bank.pod(), "truncate -s 1G /data/ballast"));
-        volumes(SLOW + ", pause: true, maxPause: 1s, databaseCommands: true, includeNamespaces: [bank]");
+        volumes(SLOW + ", pauseTogether: false, maxPause: 1s, includeNamespaces: [bank]");
         Map<String, JsonNode> stored;
         try {
-            stored = backup();
+            // Whether a second is enough to pause the other two depends on the machine.
+            CliResult result = backups.run(BACKUP);
+            stored = stored(result.out());
+            assertThat(result.code()).isEqualTo(field(stored, "unprotected").contains("true") ? 3 : 0);
         } finally {
             large.forEach(bank -> lab.exec(BANK, bank.pod(), "rm /data/ballast"));
         }
@@ -288,7 +301,7 @@ final class DatabasesTest {
                 BANK,
                 "k8up.io/backupcommand=sh -c 'PGPASSWORD=$POSTGRES_PASSWORD pg_dumpall --clean | sed s/SCRAM-SHA-256/older/'");
         volumes(
-                "hooks: true, databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/data-m*, bank/data-v*, bank/data-s*]");
+                "hooks: true, pause: false, includeNamespaces: [bank], excludeClaims: [bank/data-m*, bank/data-v*, bank/data-s*]");
         try {
             Map<String, JsonNode> stored = backup();
             assertThat(field(stored, "consistency")).containsExactlyInAnyOrder("dump", "live", "live");
@@ -360,7 +373,7 @@ final class DatabasesTest {
               volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: sockets, hostPath: {path: /run/bank/bank}}]
             """.formatted(Postgres.IMAGE, Bank.PASSWORD));
         lab.awaitReady("standby", "standby");
-        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [standby]");
+        volumes(SLOW + ", pause: false, includeNamespaces: [standby]");
         assertThat(field(backup(), "consistency")).containsExactly("backup-mode");
 
         lab.deleteNamespace("standby");
@@ -389,7 +402,7 @@ final class DatabasesTest {
                 SLOW
                         + ", pause: true, databaseCommands: true, includeNamespaces: [bank], excludeClaims: [bank/*-postgres-0, bank/data-mo*, bank/data-v*, bank/data-s*]");
         lab.kubectl("annotate", "pod", "mariadb-0", "-n", BANK, "jangada.dev/pause=false");
-        Map<String, JsonNode> stored = backup();
+        Map<String, JsonNode> stored = backup(3);
         lab.kubectl("annotate", "pod", "mariadb-0", "-n", BANK, "jangada.dev/pause-");
 
         lab.exec(BANK, "mariadb-0", "rm /data/app.db");
@@ -433,9 +446,9 @@ final class DatabasesTest {
     @Order(9)
     void aDumpDoesNotProtectASecondServerInItsPod() throws IOException {
         Bank.createTwoServers(lab, "two");
-        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [two]");
+        volumes(SLOW + ", pause: false, includeNamespaces: [two]");
 
-        Map<String, JsonNode> stored = backup();
+        Map<String, JsonNode> stored = backup(3);
 
         lab.deleteNamespace("two");
         assertThat(stored).containsOnlyKeys("a", "b", "two.pod");
@@ -456,7 +469,7 @@ final class DatabasesTest {
                 "CREATE USER healthcheck@localhost IDENTIFIED BY \"old\"; GRANT SELECT ON archive.* TO clerk@localhost IDENTIFIED BY \"old\"");
         String state = "SELECT id, MD5(front), MD5(back), @@global.max_allowed_packet FROM archive.scans";
         String before = sql("scans", state);
-        volumes(SLOW + ", databaseCommands: true, includeNamespaces: [scans]");
+        volumes(SLOW + ", pause: false, includeNamespaces: [scans]");
         assertThat(backup()).containsKey("mariadb-0.pod");
         Bank.MARIADB.stopTransfers(lab, "scans");
         String[] load = {"volumes", "load", "scans/mariadb-0.pod", "--yes"};

@@ -104,10 +104,10 @@ final class VolumeRecoveryTest {
             write(lab, "shop", "cache");
             write(lab, "billing", "ledger");
 
-            assertThat(trial.backup()).hasEntrySatisfying(Postgres.CLAIM, live -> {
-                assertThat(live.path("consistency").asText()).isEqualTo("live");
-                assertThat(live.path("database").asText()).isEqualTo("PostgreSQL");
-                assertThat(live.path("warnings").toString()).contains("setup --protect-databases");
+            assertThat(trial.backup()).hasEntrySatisfying(Postgres.CLAIM, busy -> {
+                assertThat(busy.path("consistency").asText()).isIn("paused", "backup-mode");
+                assertThat(busy.path("database").asText()).isEqualTo("PostgreSQL");
+                assertThat(busy.path("unprotected").asBoolean()).isFalse();
             });
 
             trial.annotateDatabase("k8up.io/backupcommand=pg_dump");

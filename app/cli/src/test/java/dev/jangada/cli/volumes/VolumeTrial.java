@@ -45,6 +45,11 @@ record VolumeTrial(VolumeLab lab, String namespace, BackupFixture backups) {
 
     /** Runs a command, which must exit with 0, and returns its output. */
     String succeeds(String... words) {
+        return exits(0, words);
+    }
+
+    /** Runs a command, which must exit with a code, and returns its output. */
+    String exits(int code, String... words) {
         long start = System.nanoTime();
         CliResult result = backups.run(words);
         System.out.printf(
@@ -56,13 +61,18 @@ record VolumeTrial(VolumeLab lab, String namespace, BackupFixture backups) {
                 result.out());
         assertThat(result.code())
                 .as(() -> result.err() + result.out() + lab.diagnosis())
-                .isZero();
+                .isEqualTo(code);
         return result.out();
     }
 
     /** Takes a complete backup, and returns the stored volumes and dumps by name. */
     Map<String, JsonNode> backup() {
-        return BackupFixture.json(succeeds("backup", "create", "--volumes", "--output=json"))
+        return backup(0);
+    }
+
+    /** The same for a backup that must exit with a code. */
+    Map<String, JsonNode> backup(int code) {
+        return BackupFixture.json(exits(code, "backup", "create", "--volumes", "--output=json"))
                 .at("/volumes/stored")
                 .valueStream()
                 .collect(Collectors.toMap(stored -> stored.path("name").asText(), stored -> stored));

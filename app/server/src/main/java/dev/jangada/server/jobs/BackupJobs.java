@@ -69,13 +69,16 @@ public final class BackupJobs {
      *
      * @param finished how many of the planned volumes are stored or have failed
      * @param warnings about the run as a whole
+     * @param isWhole whether every volume is stored, with its database protected
      */
-    public record Volumes(int planned, int finished, List<LocalizedMessage> warnings, Optional<VolumeRun> result) {}
+    public record Volumes(
+            int planned, int finished, List<LocalizedMessage> warnings, Optional<VolumeRun> result, boolean isWhole) {}
 
     private static final class VolumeJob implements VolumeListener {
         private final AtomicInteger finished = new AtomicInteger();
         private final List<LocalizedMessage> warnings = new CopyOnWriteArrayList<>();
         private volatile int planned;
+        private volatile boolean isWhole;
         private volatile @Nullable VolumeRun result;
 
         @Override
@@ -94,7 +97,7 @@ public final class BackupJobs {
         }
 
         Volumes state() {
-            return new Volumes(planned, finished.get(), List.copyOf(warnings), Optional.ofNullable(result));
+            return new Volumes(planned, finished.get(), List.copyOf(warnings), Optional.ofNullable(result), isWhole);
         }
     }
 
@@ -179,6 +182,9 @@ public final class BackupJobs {
                 }
             });
             data.changed();
+            result.unprotected().ifPresent(problem -> volumes.warn(problem.localized()));
+            volumes.isWhole = result.unprotected().isEmpty()
+                    && result.volumes().filter(VolumeRun::isComplete).isPresent();
             volumes.result = result.volumes().orElse(null);
         }
     }

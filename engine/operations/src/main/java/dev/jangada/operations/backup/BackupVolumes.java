@@ -21,6 +21,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.settings.VolumeSettings;
+import dev.jangada.volumes.backup.UnprotectedDatabases;
 import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.images.ImageCapture;
@@ -196,6 +197,16 @@ public final class BackupVolumes {
                     run.notCovered(),
                     run.failure().or(() -> Optional.of(Remark.of(problem))));
         }
+    }
+
+    /** Why the run of a backup is partial although it has stored a volume; empty if its databases are as protected as the settings ask. */
+    public Optional<Problem> unprotected(Backup backup, VolumeRun run) {
+        return new UnprotectedDatabases(settings.maxPause().isPresent(), settings.databaseCommands())
+                .in(
+                        run,
+                        cluster.hints()
+                                .command(
+                                        "jangada", "backup", "show", backup.id().brief()));
     }
 
     /** A backup of some namespaces has the images of the one before it. */

@@ -149,11 +149,16 @@ public final class CreateBackup implements AutoCloseable {
      * A stored backup.
      *
      * @param volumes what happened to each volume; empty if none were to be read
+     * @param unprotected names the databases that have neither a consistent copy nor a dump
      * @param areVolumesOmitted whether the settings enable volumes, and the request has left them out
-     * @param isWhole whether everything that was asked for is stored: all objects, and every configured host, etcd and volume
+     * @param isWhole whether everything that was asked for is stored: all objects, and every configured host, etcd and volume, with its database protected
      */
     public record Result(
-            CreatedBackup created, Optional<VolumeRun> volumes, boolean areVolumesOmitted, boolean isWhole) {}
+            CreatedBackup created,
+            Optional<VolumeRun> volumes,
+            Optional<Problem> unprotected,
+            boolean areVolumesOmitted,
+            boolean isWhole) {}
 
     /** What a backup would hold. */
     public record Preview(
@@ -294,13 +299,20 @@ public final class CreateBackup implements AutoCloseable {
                             .warn(new Problem(null, ExitCode.DONE, Holds.describe(hold, cluster.hints()))));
             StatusPublisher.refresh(cluster, repository.get(), created.backup().cluster());
         }
+        Optional<Problem> unprotected =
+                volumes.flatMap(run -> new BackupVolumes(cluster).unprotected(created.backup(), run));
         // Not Backup.isWhole(): a limited backup has no holds, and one that omits a part keeps the earlier ones.
         boolean isWhole = created.backup().complete()
                 && created.manifest().warnings().stream()
                         .noneMatch(warning -> MISSING_PARTS.contains(warning.message()))
-                && volumes.map(VolumeRun::isComplete).orElse(true);
+                && volumes.map(VolumeRun::isComplete).orElse(true)
+                && unprotected.isEmpty();
         return new Result(
-                created, volumes, !withVolumes && cluster.settings().volumes().enabled(), isWhole);
+                created,
+                volumes,
+                unprotected,
+                !withVolumes && cluster.settings().volumes().enabled(),
+                isWhole);
     }
 
     /** Runs as {@link #run(Listener)} does, for a request that omits the volumes. */

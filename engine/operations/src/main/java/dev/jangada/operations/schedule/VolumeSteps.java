@@ -151,6 +151,7 @@ final class VolumeSteps implements PartSteps {
                                 PartMessage.INCOMPLETE_VOLUMES,
                                 run.gaps().size(),
                                 first.name().toString()))
+                        .or(() -> new BackupVolumes(cluster.withAbsoluteHints()).unprotected(backup, run))
                         .or(() -> BackupSteps.held(cluster, repository.get(), name, Hold::isVolume)),
                 warnings);
     }

@@ -276,17 +276,8 @@ public final class SetupSummary {
                 .forEach(fault -> notes.add(fault.localized()));
         recorderObstacle.ifPresent(reason -> notes.add(reason.localized()));
         notes.addAll(volumes.notes());
-        if (target.existing().volumes().maxPause().isEmpty()) {
-            settings.volumes()
-                    .maxPause()
-                    .ifPresent(limit -> notes.add(LocalizedMessage.of(SetupMessage.PAUSE, limit.toSeconds())));
-        }
-        if (settings.volumes().pauseTogether() && !target.existing().volumes().pauseTogether()) {
-            notes.add(LocalizedMessage.of(SetupMessage.PAUSE_TOGETHER));
-        }
-        if (settings.volumes().databaseCommands()
-                && !target.existing().volumes().databaseCommands()) {
-            notes.add(LocalizedMessage.of(SetupMessage.DATABASE_COMMANDS));
+        if (volumes.survey().isPresent()) {
+            notes.addAll(DatabaseSetup.notes(settings.volumes()));
         }
         if (settings.drill().workloads() && !target.existing().drill().workloads()) {
             notes.add(LocalizedMessage.of(SetupMessage.WORKLOAD_DRILLS));

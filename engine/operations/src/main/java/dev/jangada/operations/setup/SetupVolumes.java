@@ -93,12 +93,6 @@ record SetupVolumes(
         SetupVolumes plan(boolean hasSsh) {
             // Only a plan with hooks shows whether a Pod asks for a dump.
             ObjectNode section = JsonNodeFactory.instance.objectNode().put("hooks", true);
-            // Existing volume backups get these only from DatabaseSetup.
-            if (!existing.volumes().enabled()) {
-                section.put(Setting.VOLUMES_PAUSE.word(), true)
-                        .put(Setting.VOLUMES_PAUSE_TOGETHER.word(), true)
-                        .put(Setting.VOLUMES_DATABASE_COMMANDS.word(), true);
-            }
             Cluster cluster = draft.apply(section);
             if (!cluster.settings().volumes().enabled()) {
                 return off(SetupMessage.OFF_IN_SETTINGS);

@@ -26,6 +26,8 @@ public enum VolumeBackupMessage implements Message {
     /** The number, an example, the node. */
     FILES_UNREADABLE,
     RUN_TIMED_OUT,
+    /** The number, the first volume, a command. */
+    UNPROTECTED_DATABASES,
     /** The number. */
     LEFTOVERS_DELETED,
     PATHS_TOO_LONG,

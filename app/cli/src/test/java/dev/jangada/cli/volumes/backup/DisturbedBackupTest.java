@@ -278,7 +278,7 @@ final class DisturbedBackupTest {
     }
 
     @Test
-    void warnsAboutAFailedSnapshotALiveDatabaseAndAnEmptiedVolume() {
+    void warnsAboutAFailedSnapshotALiveDatabaseAndAnEmptiedVolume() throws IOException {
         app(
                 "db",
                 "local-path",
@@ -286,6 +286,9 @@ final class DisturbedBackupTest {
         app("media", "fake-csi", "echo a >file");
         lab.kubectl("create", "quota", "claims", "-n", SHOP, "--hard=persistentvolumeclaims=2");
 
+        assertThat(fields(backup(3).path("stored"), "name", "method", "consistency"))
+                .containsExactly("db files live", "media files unchanged");
+        settings("pause: false, databaseCommands: false");
         assertThat(fields(backup(0).path("stored"), "name", "method", "consistency", "code"))
                 .containsExactly("db files live database-copied-live", "media files unchanged copied-without-snapshot");
 
@@ -337,10 +340,11 @@ final class DisturbedBackupTest {
         database(
                 "fake-csi",
                 "n=1000; while usleep 5000; do n=$((n+1)); for v in a b c; do echo $n 1<>/$v/n; done; done");
+        settings("pause: false, databaseCommands: false");
         assertThat(fields(backup(0).path("stored"), "name", "method", "consistency", "unprotected"))
                 .containsExactly("a snapshot live true", "b snapshot live true", "c files live false");
 
-        settings("pause: true, maxPause: 60s");
+        settings("maxPause: 60s");
 
         assertThat(fields(backup(0).path("stored"), "name", "method", "consistency"))
                 .containsExactly("a snapshot paused", "b snapshot paused", "c files paused");

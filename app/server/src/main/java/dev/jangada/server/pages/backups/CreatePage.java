@@ -193,8 +193,7 @@ public record CreatePage(ClusterData data, BackupJobs jobs) {
         String id = created.backup().id().brief();
         boolean isComplete = created.backup().isWhole();
         Optional<VolumeRun> volumes = job.volumes().flatMap(BackupJobs.Volumes::result);
-        boolean lacksVolumes = job.volumes().isPresent()
-                && volumes.filter(VolumeRun::isComplete).isEmpty();
+        boolean lacksVolumes = job.volumes().filter(state -> !state.isWhole()).isPresent();
         BackupsMessage stored = lacksVolumes ? BackupsMessage.CREATED_VOLUMES_PARTIAL : BackupsMessage.CREATED;
         Html title = text(isComplete ? stored : BackupsMessage.CREATED_PARTIAL, id);
         return Page.of(
