@@ -1,6 +1,7 @@
 package dev.jangada.filetree.capture;
 
 import dev.jangada.concurrent.Background;
+import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
@@ -228,6 +229,9 @@ final class DirectoryCapture implements AutoCloseable {
     }
 
     private CapturedTree result(Totals totals, Node root, Listing last, PathSample changed) {
+        if (!remote.excluded().isEmpty()) {
+            totals.addExcluded(DatabaseParts.excluded(last::unsorted));
+        }
         return totals.result(root, last.fingerprint(), remote.script().transferredBytes(), changed);
     }
 

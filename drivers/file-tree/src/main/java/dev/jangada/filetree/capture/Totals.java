@@ -76,6 +76,10 @@ final class Totals {
         bytes += size.bytes();
     }
 
+    void addExcluded(List<DatabaseFile> parts) {
+        databaseFiles.addAll(parts);
+    }
+
     void setRewritten(PathSample some) {
         rewritten = some;
     }

@@ -1,6 +1,5 @@
 package dev.jangada.filetree.restore;
 
-import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.TreeMessage;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One restore into a directory of a host: compare, check the space, delete, write, and compare again. */
@@ -43,7 +43,7 @@ final class DirectoryRestore implements AutoCloseable {
     private final RemoteDirectory remote;
     private final ByteProgress progress;
     private final DirectoryChanges changes;
-    private final ExcludedPaths neverDeleted;
+    private final Predicate<TreePath> neverDeleted;
     private final UntouchedFiles untouched;
     private final RightFiles right;
     private final LostOwners lostOwners = new LostOwners();
@@ -69,7 +69,7 @@ final class DirectoryRestore implements AutoCloseable {
             RemoteDirectory remote,
             DirectoryChanges changes,
             Transfer transfer,
-            ExcludedPaths neverDeleted,
+            Predicate<TreePath> neverDeleted,
             Optional<WrittenTree> earlier) {
         this.untouched = new UntouchedFiles(earlier);
         this.neverDeleted = neverDeleted;
@@ -134,7 +134,7 @@ final class DirectoryRestore implements AutoCloseable {
     private Entries notingUntouched(Entries listed) {
         return () -> {
             Entry entry = listed.next();
-            if (entry != null && (isUntouched(entry) || neverDeleted.covers(entry.path()))) {
+            if (entry != null && (isUntouched(entry) || neverDeleted.test(entry.path()))) {
                 TreePath above = entry.path().parent();
                 while (aboveUntouched.add(above)) {
                     above = above.parent();
@@ -259,7 +259,7 @@ final class DirectoryRestore implements AutoCloseable {
     private boolean isExtra(Entry found) {
         return selection.contains(found.path())
                 && !isUntouched(found)
-                && !neverDeleted.covers(found.path())
+                && !neverDeleted.test(found.path())
                 && !aboveUntouched.contains(found.path())
                 && !(found.isDirectory() && found.state() == Entry.State.SKIPPED);
     }

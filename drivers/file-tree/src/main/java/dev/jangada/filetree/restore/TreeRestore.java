@@ -1,5 +1,6 @@
 package dev.jangada.filetree.restore;
 
+import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.HostDirectory;
 import dev.jangada.filetree.PathSample;
@@ -63,7 +64,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
     /**
      * As {@link #toDirectory(HostDirectory, Existing)}.
      *
-     * @param neverDeleted paths that get what the backup has, and also keep what it does not have
+     * @param neverDeleted paths that get what the backup has, and also keep what it does not have, except for the journals of its databases
      */
     public RestoredTree toDirectory(HostDirectory target, Existing existing, ExcludedPaths neverDeleted) {
         return toDirectory(target, existing, neverDeleted, Optional.empty());
@@ -89,7 +90,13 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
                         ? new ChangesAsOwners(remote, squashedUid.getAsInt(), transfer.scratch())
                         : new ChangesAsRoot(remote, transfer.scratch());
                 var restore = new DirectoryRestore(
-                        selection, new FileData(tree), remote, changes, transfer, neverDeleted, earlier)) {
+                        selection,
+                        new FileData(tree),
+                        remote,
+                        changes,
+                        transfer,
+                        path -> neverDeleted.covers(path) && !DatabaseParts.isJournal(tree, path),
+                        earlier)) {
             return restore.run();
         }
     }

@@ -74,6 +74,11 @@ record CopyFacts(
         return protection.isEmpty() && (activity.hasChanged() || activity == Activity.MAY_HAVE_CHANGED);
     }
 
+    /** A file that a database needs, and that is excluded. */
+    Optional<DatabaseFile> excludedPart() {
+        return databaseFiles.stream().filter(DatabaseFile::isExcluded).findFirst();
+    }
+
     /** Whether a pause would give better evidence. */
     boolean gainsFromPause() {
         return isLive() || (protection.isEmpty() && activity == Activity.QUIET);

@@ -283,7 +283,7 @@ final class PodCopy implements AutoCloseable {
         return new CopyFacts(
                 activity(copy),
                 Optional.ofNullable(protectedBy.get(copy)),
-                isRead ? copy.reading().tree().databaseFiles() : List.of(),
+                isRead ? copy.databaseFiles() : List.of(),
                 isRead ? copy.reading().tree().changedDatabases() : List.of(),
                 copy.planned().databaseByImage(),
                 MisplacedDatabase.of(copy, copies),
@@ -331,7 +331,8 @@ final class PodCopy implements AutoCloseable {
             // The dump of an idle server says nothing about the files of another program.
             if (run.options().databaseCommands()
                     && verdict.isUnprotected()
-                    && verdict.risk() != Verdict.Risk.REWRITTEN_FILES) {
+                    && verdict.risk() != Verdict.Risk.REWRITTEN_FILES
+                    && verdict.risk() != Verdict.Risk.PARTLY_EXCLUDED) {
                 try {
                     useFirst(servers(copy).stream()
                                     .filter(server -> tried.add(server.container()))
@@ -432,6 +433,12 @@ final class PodCopy implements AutoCloseable {
                         server -> copy.warn(LocalizedMessage.of(DatabaseMessage.DATABASE_MISPLACED, server.product())));
         switch (verdict.risk()) {
             case NONE, MISPLACED_DATABASE -> {}
+            case PARTLY_EXCLUDED ->
+                copy.warn(LocalizedMessage.of(
+                        DatabaseMessage.DATABASE_PARTLY_EXCLUDED,
+                        verdict.database().orElseThrow().product(),
+                        facts(copy).excludedPart().orElseThrow().path(),
+                        LiveCopies.acceptCommand(claim)));
             case LIVE_FILES -> {
                 if (!(why.message() instanceof PauseMessage)) {
                     copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));

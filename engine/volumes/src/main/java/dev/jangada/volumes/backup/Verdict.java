@@ -22,7 +22,9 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
         /** Files of an unknown program were overwritten in place. */
         REWRITTEN_FILES,
         /** The data of its database is elsewhere. */
-        MISPLACED_DATABASE
+        MISPLACED_DATABASE,
+        /** An exclusion has taken a part of its database. */
+        PARTLY_EXCLUDED
     }
 
     /** @param pod all volumes of its Pod, including this one */
@@ -33,6 +35,13 @@ record Verdict(Consistency consistency, Optional<Database> database, Risk risk) 
                     Consistency.LIVE,
                     copy.misplaced(),
                     copy.dump() == DumpCoverage.ALL ? Risk.NONE : Risk.MISPLACED_DATABASE);
+        }
+        Optional<Database> partial = copy.excludedPart().map(Database::of);
+        if (partial.isPresent()) {
+            return new Verdict(
+                    Consistency.LIVE,
+                    partial,
+                    copy.acceptsLive() || copy.dump() == DumpCoverage.ALL ? Risk.NONE : Risk.PARTLY_EXCLUDED);
         }
         boolean isSplit = copy.busyServers().anyMatch(server -> isSplit(server, pod));
         if (copy.isLive() || isSplit) {

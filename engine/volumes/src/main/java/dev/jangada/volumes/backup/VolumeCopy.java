@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.concurrent.Watched;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
+import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.remote.Flush;
 import dev.jangada.filetree.remote.Pause;
 import dev.jangada.filetree.remote.RemoteDirectory;
@@ -358,6 +361,17 @@ final class VolumeCopy implements AutoCloseable {
                 .find(path.substring(0, path.lastIndexOf('/') + 1))
                 .filter(directory -> !directory.attributes().changed().isBefore(stored.settledBefore()))
                 .isPresent();
+    }
+
+    /** The databases of the current reading. The journal of a busy SQLite database comes and goes, so its pattern is enough. */
+    List<DatabaseFile> databaseFiles() {
+        CapturedTree tree = reading().tree();
+        Stream<DatabaseFile> journals = tree.changedDatabases().stream()
+                .filter(file -> file.kind() == DatabaseKind.SQLITE)
+                .flatMap(file -> Stream.of("-wal", "-journal").map(file.prefix()::concat))
+                .filter(path -> excluded.covers(TreePath.of(path)))
+                .map(path -> new DatabaseFile(DatabaseKind.SQLITE, path, true));
+        return Stream.concat(tree.databaseFiles().stream(), journals).toList();
     }
 
     /** Whether the current reading has a path. */

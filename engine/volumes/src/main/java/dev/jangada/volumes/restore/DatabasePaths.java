@@ -1,12 +1,7 @@
 package dev.jangada.volumes.restore;
 
-import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.StoredTree;
-import dev.jangada.repository.format.NodeType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,24 +19,12 @@ public final class DatabasePaths {
         return paths.stream()
                 .flatMap(path -> Stream.concat(
                         Stream.of(path),
-                        isSqlite(files, path) ? JOURNALS.stream().map(path::concat) : Stream.empty()))
+                        DatabaseParts.isSqlite(files, path) ? JOURNALS.stream().map(path::concat) : Stream.empty()))
                 .distinct()
                 .toList();
     }
 
     static boolean isJournal(String path) {
         return JOURNALS.stream().anyMatch(path::endsWith);
-    }
-
-    private static boolean isSqlite(StoredTree files, String path) {
-        if (files.get(path).type() != NodeType.FILE) {
-            return false;
-        }
-        try (InputStream in = files.read(path)) {
-            return new String(in.readNBytes(DatabaseKind.SQLITE_HEADER.length()), StandardCharsets.ISO_8859_1)
-                    .equals(DatabaseKind.SQLITE_HEADER);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

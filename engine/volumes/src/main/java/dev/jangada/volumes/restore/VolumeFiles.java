@@ -1,10 +1,15 @@
 package dev.jangada.volumes.restore;
 
+import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.TreePath;
+import dev.jangada.filetree.remote.Listing;
+import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.filetree.restore.WrittenTree;
@@ -35,6 +40,7 @@ import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,7 +144,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
 
     @Override
     public StoredData save(StoredData replacement, List<String> paths, VolumeAccess.Progress progress) {
-        ExcludedPaths excluded = checkTarget(replacement);
+        ExcludedPaths excluded = withoutJournals(checkTarget(replacement), replacement);
         var name = VolumeName.of(pvc);
         Instant started = Instant.now();
         try (VolumeWriter writer = undoWriter()) {
@@ -187,14 +193,15 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             if (path.isBlock() != (tree.root().type() == NodeType.FILE)) {
                 throw new Problem(ExitCode.FAILED, VolumeRestoreMessage.VOLUME_MODE_DIFFERS);
             }
+            ExcludedPaths excluded = checkTarget(files);
             var task = new RestoreTask(
-                    data(checkTarget(files)),
+                    data(withoutJournals(excluded, files)),
                     tree,
                     paths,
                     backup.isUndoCopy() || paths.stream().anyMatch(DatabasePaths::isJournal)
                             ? TreeRestore.Existing.REVERT
                             : TreeRestore.Existing.REPLACE,
-                    excludedNow(),
+                    excludedNow().plus(excluded),
                     earlierWrite());
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
@@ -209,6 +216,27 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }
+    }
+
+    /** Drops the patterns that hide a journal of a restored database. The restore has to delete it, and so its undo copy needs it. */
+    private ExcludedPaths withoutJournals(ExcludedPaths excluded, StoredData files) {
+        if (excluded.isEmpty()) {
+            return excluded;
+        }
+        StoredTree tree = storage.store()
+                .content(NodeVolumes.require(storage.catalog(), files))
+                .files();
+        var journals = new ArrayList<TreePath>();
+        try (Listing listing = RemoteDirectory.open(
+                        data(excluded).directory(path.host().root()), storage.transfer())
+                .list()) {
+            listing.unsorted().forEach(entry -> {
+                if (entry.state() == Entry.State.EXCLUDED && DatabaseParts.isJournal(tree, entry.path())) {
+                    journals.add(entry.path());
+                }
+            });
+        }
+        return excluded.filter(pattern -> journals.stream().noneMatch(pattern::covers));
     }
 
     /** Empty if retention has removed its backup meanwhile. */

@@ -124,6 +124,27 @@ class VerdictTest {
     }
 
     @Test
+    void noPauseOrSnapshotProtectsADatabaseThatIsPartlyExcluded() {
+        var log = new DatabaseFile(DatabaseKind.POSTGRESQL, "pg/pg_wal", true);
+
+        assertThat(all).allMatch(copy -> {
+            Verdict verdict = alone(new CopyFacts(
+                    copy.activity(),
+                    copy.protection(),
+                    List.of(EMBEDDED, SERVER, log),
+                    copy.changedDatabases(),
+                    copy.databaseByImage(),
+                    Optional.empty(),
+                    copy.isChanging(),
+                    copy.dump(),
+                    copy.acceptsLive()));
+            return verdict.consistency() == Consistency.LIVE
+                    && verdict.database().equals(Database.ofImage("postgres"))
+                    && verdict.isUnprotected() != isExcused(copy);
+        });
+    }
+
+    @Test
     void neitherADumpNorConsentRaisesTheConsistency() {
         assertThat(all).allMatch(copy -> {
             Consistency plain = switch (copy.activity()) {

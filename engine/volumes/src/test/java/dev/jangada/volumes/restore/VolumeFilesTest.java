@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.DatabaseFile;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
@@ -48,6 +49,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes into directories behind a real sshd. What a test mounts is in that server's own mount namespace. */
@@ -194,6 +198,70 @@ final class VolumeFilesTest {
         open(directory).write(undo, List.of(), (_, _) -> {});
         assertThat(contents())
                 .containsExactly("extra:new", "media/one:new", "media/two:new", "new/big/only.bin:new", "table:new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewerJournalNeverStaysBesideAnOlderDatabaseAndReturnsWithTheUndo(boolean isExcludedLater) {
+        String[] patterns = {"**/*-wal", "**/*.log", "cache"};
+        sh("mkdir cache level; echo SQLite format 3 old >notes.db; echo old | tee level/CURRENT text");
+        StoredData backup = isExcludedLater ? backUp(directory) : backUp(directory, patterns);
+        sh(
+                "echo SQLite format 3 new >notes.db; echo new | tee notes.db-wal text-wal level/000007.log app.log cache/page");
+        var _ = backUp(directory, patterns);
+        List<String> before = contents();
+
+        StoredData undo = open(directory).save(backup, List.of(), (_, _) -> {});
+        open(directory).write(backup, List.of(), (_, _) -> {});
+
+        assertThat(contents())
+                .containsExactly(
+                        "app.log:new",
+                        "cache/page:new",
+                        "level/CURRENT:old",
+                        "notes.db:SQLite format 3 old",
+                        "text-wal:new",
+                        "text:old");
+        sh("echo later >level/000009.log");
+        open(directory).write(undo, List.of(), (_, _) -> {});
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        notes.db notes.db-wal notes.db-shm                          | **/*-wal,**/*-shm   | SQLITE notes.db-wal
+        notes.db notes.db-shm                                       | **/*-wal,**/*-shm   |
+        notes.db notes.db-wal                                       | notes.db*           |
+        pg/PG_VERSION pg/pg_wal/000000010000000000000001            | **/pg_wal           | POSTGRESQL pg/pg_wal
+        pg/PG_VERSION pg/base/5/1259                                | pg/base/5           | POSTGRESQL pg/base/5
+        pg/PG_VERSION pg/log/a.log pg/base/pgsql_tmp/x base/x       | **/log,base,**/*tmp |
+        pg/PG_VERSION pg/base/5/1259 upload                         | pg                  |
+        ibdata1 ib_logfile0                                         | ib_log*             | MYSQL ib_logfile0
+        ibdata1 shop/orders.ibd                                     | shop                | MYSQL shop
+        ibdata1 ibtmp1 error.log binlog.000001                      | ibtmp1,*.log,bin*   |
+        WiredTiger journal/WiredTigerLog.01                         | journal             | MONGODB journal
+        WiredTiger diagnostic.data/metrics                          | diagnostic.data     |
+        dump.rdb appendonlydir/appendonly.aof.manifest              | appendonlydir       | REDIS appendonlydir
+        node.lock indices/u/0/translog/translog.ckp                 | **/translog         | ELASTICSEARCH indices/u/0/translog
+        format_schemas/a store/1/all_1/data.bin                     | **/*.bin            | CLICKHOUSE store/1/all_1/data.bin
+        data/master.mdf data/mastlog.ldf                            | **/*.ldf            | SQL_SERVER data/mastlog.ldf
+        db/CURRENT db/000003.log app.log                            | **/*.log            | ROCKSDB db/000003.log
+        member/snap/db member/wal/0-0.wal                           | **/wal              | ETCD member/wal
+        queries.active wal/00000001                                 | wal                 | PROMETHEUS wal
+        n/cluster_nodes.config n/msg_stores/a                       | **/msg_stores       | RABBITMQ n/msg_stores
+        """)
+    void aBackupNoticesAnExclusionThatTakesAPartOfADatabase(String files, String patterns, @Nullable String part) {
+        sh("for file in " + files + "; do install -D /dev/null $file; done");
+        var location =
+                at(directory).location(VolumeSource.of(VOLUME.tree()), ExcludedPaths.of(List.of(patterns.split(","))));
+
+        try (VolumeWriter writer = store.write(Origin.undo(CLUSTER, "restore", "test"), Optional.empty())) {
+            assertThat(writer.capture(Mover.through(host), location, Transfer.DEFAULT)
+                            .databaseFiles())
+                    .filteredOn(DatabaseFile::isExcluded)
+                    .map(file -> file.kind() + " " + file.path())
+                    .isEqualTo(Stream.ofNullable(part).toList());
+        }
     }
 
     @Test
