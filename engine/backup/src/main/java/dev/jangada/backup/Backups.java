@@ -16,6 +16,7 @@ import dev.jangada.backup.format.EncryptedValues;
 import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.format.TagName;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.holds.Hold;
@@ -46,6 +47,7 @@ import java.io.InputStream;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The backups in a repository: create, list, open, verify and copy them. Thread-safe; the caller closes the repository.
@@ -204,8 +207,22 @@ public final class Backups {
             var unknown = new ConcurrentSkipListMap<Id, Problem>();
             Map<Id, Snapshot> snapshots = repository.snapshots().all(unknown::put);
             unknown.keySet().removeIf(snapshots::containsKey);
-            List<Backup> backups = among(snapshots, cluster);
-            TrustedTime time = time(backups);
+            List<Backup> all = among(snapshots, cluster);
+            TrustedTime time = time(all);
+            Map<String, ClusterHistory> histories = all.stream()
+                    .collect(Collectors.groupingBy(
+                            Backup::cluster,
+                            Collectors.collectingAndThen(
+                                    Collectors.toList(),
+                                    named -> new ClusterHistory(time.correctlyDated(named), this::manifest))));
+            var usable = new HashSet<>(time.misdated(all));
+            histories.values().forEach(history -> usable.addAll(history.withoutOtherClusters()));
+            // Of a single cluster, this also explains why there may be no latest backup.
+            histories.values().stream()
+                    .filter(_ -> histories.size() == 1)
+                    .flatMap(history -> history.change().stream())
+                    .forEach(change -> warn.accept(change.problem()));
+            List<Backup> backups = all.stream().filter(usable::contains).toList();
             Backup latest = new LatestBackup(
                             repository.location(),
                             cluster,
@@ -214,10 +231,7 @@ public final class Backups {
                             time,
                             isDamaged(snapshots, time))
                     .find(warn);
-            holds(snapshots, latest.cluster())
-                    .history()
-                    .changeAt(latest)
-                    .ifPresent(change -> warn.accept(change.problem()));
+
             LatestBackup.warnOfHolds(latest, backups, warn);
             return latest;
         }
@@ -228,7 +242,7 @@ public final class Backups {
                         .filter(backup -> cluster.map(backup.cluster()::equals).orElse(true))
                         .toList();
         if (!tagged.isEmpty() && tagged.containsAll(found)) {
-            return newestTagged(text, tagged, warn);
+            return newestTagged(text, tagged, UidTag.withoutOtherClusters(all), warn);
         }
         if (!tagged.isEmpty()) {
             throw new Problem(ExitCode.USAGE, BackupMessage.TAG_OR_ID, text);
@@ -243,15 +257,18 @@ public final class Backups {
                 text);
     }
 
-    private static Backup newestTagged(String tag, List<Backup> tagged, Consumer<Problem> warn) {
+    private static Backup newestTagged(String tag, List<Backup> tagged, List<Backup> own, Consumer<Problem> warn) {
         List<String> clusters =
                 tagged.stream().map(Backup::cluster).distinct().sorted().toList();
         if (clusters.size() > 1) {
             throw new Problem(ExitCode.USAGE, BackupMessage.TAG_OF_CLUSTERS, tag, String.join(", ", clusters));
         }
-        // A second attempt that failed must not take the name of the first.
-        Backup newest =
-                tagged.reversed().stream().filter(Backup::complete).findFirst().orElse(tagged.getLast());
+        // A second attempt that failed, or was made of another cluster, must not take the name of the first.
+        Backup newest = tagged.reversed().stream()
+                .filter(Backup::complete)
+                .filter(own::contains)
+                .findFirst()
+                .orElse(tagged.getLast());
         if (tagged.size() > 1) {
             warn.accept(new Problem(
                     ExitCode.DONE,

@@ -12,12 +12,14 @@ import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.BackupHolds;
 import dev.jangada.backup.retention.HeldBackups;
 import dev.jangada.backup.retention.KeepList;
 import dev.jangada.backup.retention.KeepList.Entry;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.Retention;
+import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
@@ -138,11 +140,30 @@ public final class KeepRules {
         clusters.forEach(name -> entries.addAll(held(name, policy).held()));
         clusters.forEach(name -> entries.addAll(lastStarts(name)));
         entries.addAll(retention.lastGood());
+        entries.addAll(displacedByOtherClusters(policy, entries));
         logs.forEach(log -> entries.addAll(log.entries()));
         clusters.forEach(name -> entries.addAll(held(name, policy).inDoubt(backups(name))));
         clusters.forEach(name -> entries.addAll(held(name, policy).lastWritten()));
         made.forEach(id -> entries.add(new Entry(id.toString(), KeepReason.Safety.JUST_MADE, false)));
         return new KeepList(entries);
+    }
+
+    /** When the real cluster has backups again, those of another one expire by the policy, but take the place of none. */
+    private List<Entry> displacedByOtherClusters(RetentionPolicy policy, List<Entry> kept) {
+        Set<String> own = byCluster.values().stream()
+                .flatMap(named -> UidTag.withoutOtherClusters(named).stream())
+                .map(backup -> backup.id().toString())
+                .collect(Collectors.toSet());
+        List<RetentionCandidate> candidates = retention.backups().stream()
+                .filter(backup -> own.contains(backup.id()))
+                .toList();
+        if (candidates.size() == retention.backups().size()) {
+            return List.of();
+        }
+        return new Retention(candidates, List.of(), retention.evidenceKept(), retention.time())
+                .keepList(policy).entries().stream()
+                        .filter(entry -> !kept.contains(entry))
+                        .toList();
     }
 
     /**

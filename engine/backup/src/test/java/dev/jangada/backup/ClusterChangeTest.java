@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
+import dev.jangada.backup.moment.Moment;
+import dev.jangada.backup.moment.Moments;
+import dev.jangada.backup.moment.UnrecordedChanges;
 import dev.jangada.backup.play.Shore;
 import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPeriod;
@@ -46,6 +49,15 @@ final class ClusterChangeTest extends OnShore {
         return warnings;
     }
 
+    private void assertLatestIs(Backup wanted) {
+        assertThat(backups.find(Backups.LATEST, Optional.of(Shore.CLUSTER))).isEqualTo(wanted);
+        assertThat(Backup.latest(backups.list(Optional.of(Shore.CLUSTER)))).contains(wanted);
+        var moments = new Moments(backups, Shore.CLUSTER, Optional.empty(), UnrecordedChanges.NONE, _ -> {});
+        try (Moment newest = moments.newest(Instant.now())) {
+            assertThat(newest.base().backup()).isEqualTo(wanted);
+        }
+    }
+
     /** Applies {@code --keep-last 1}. */
     private List<String> forget() {
         var forgetter = new BackupForgetter(repository);
@@ -55,7 +67,7 @@ final class ClusterChangeTest extends OnShore {
     }
 
     @Test
-    void everyBackupAndEveryUseOfLatestWarnsUntilTheChangeIsConfirmed() {
+    void theLatestBackupStaysThatOfTheRealClusterUntilTheChangeIsConfirmed() {
         Backup first = create();
         Backup real = create();
         try (EtcdCluster other = EtcdCluster.start(options -> options.members(1))) {
@@ -64,6 +76,8 @@ final class ClusterChangeTest extends OnShore {
             CreatedBackup empty = backUp(other, false);
             assertThat(empty.manifest().warnings()).extracting(Problem::code).contains("cluster-changed");
             assertThat(warningsOfLatest()).singleElement().asString().contains("an empty etcd", real.sourceName());
+            assertThat(empty.isOfUnconfirmedCluster()).isTrue();
+            assertLatestIs(real);
             assertThat(backUp(other, true).manifest().warnings())
                     .extracting(Problem::code)
                     .contains("not-a-new-cluster");
@@ -75,6 +89,7 @@ final class ClusterChangeTest extends OnShore {
                     .contains("cluster-changed");
             assertThat(backups.clusterChange(unconfirmed)).contains(new ClusterChange("new-uid", List.of(real)));
             assertThat(backups.clusterChange(real)).isEmpty();
+            assertLatestIs(real);
             assertThat(forget())
                     .contains(first.id().toString(), unconfirmed.id().toString())
                     .doesNotContain(real.id().toString());
@@ -83,6 +98,7 @@ final class ClusterChangeTest extends OnShore {
             assertThat(warningsOfLatest()).singleElement().asString().contains("new-uid", real.sourceName());
 
             Backup confirmed = backUp(other, true).backup();
+            assertLatestIs(confirmed);
             assertThat(backUp(other, false).manifest().warnings()).isEmpty();
             assertThat(forget()).contains(real.id().toString(), confirmed.id().toString());
             assertThat(warningsOfLatest())
@@ -103,8 +119,18 @@ final class ClusterChangeTest extends OnShore {
                         .change())
                 .as("backups of earlier versions have the UID in their manifest")
                 .contains(new ClusterChange("new-uid", List.of(withoutUidTag(real))));
-        var _ = create();
+        assertThat(backups.clusterHistory(List.of(withoutUidTag(real), withoutUidTag(foreign)))
+                        .withoutOtherClusters())
+                .containsExactly(withoutUidTag(real));
+
+        Backup back = create();
         assertThat(warningsOfLatest()).isEmpty();
+        assertLatestIs(back);
+        assertThat(new BackupForgetter(repository)
+                        .plan(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 2), Optional.empty(), Instant.now())
+                        .removed())
+                .as("the other cluster's backup is not one of the last two")
+                .isEmpty();
     }
 
     private static Backup withoutUidTag(Backup backup) {

@@ -131,8 +131,12 @@ class KubeadmDisastersTest {
         CliResult nightly = backups.run("backup", "create", "--inventory", inventory);
         CliResult latest = backups.run("recover", "plan", "--from", "backup:latest", "--inventory", inventory);
         assertThat(nightly.err()).contains("The last backup from before the change");
-        assertThat(latest.code()).as(latest.out()).isEqualTo(5);
-        assertThat(latest.out()).contains("is from an empty or another cluster than the backups before it");
+        assertThat(nightly.code()).as(nightly.err()).isEqualTo(3);
+        assertThat(latest.err()).contains("are not used as \"latest\"");
+        assertThat(latest.code()).as(latest.out()).isZero();
+        assertThat(latest.out())
+                .contains(nightly.err().replaceFirst("(?s).*before the change: (backup:\\p{XDigit}{8}).*", "$1"))
+                .doesNotContain("is from an empty or another cluster");
 
         assertRecovers("--from", "host:node3");
     }

@@ -2,6 +2,7 @@ package dev.jangada.backup.create;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.write.WrittenSnapshot;
 import java.time.Duration;
@@ -20,4 +21,12 @@ public record CreatedBackup(
         BackupManifest manifest,
         WrittenSnapshot written,
         Duration took,
-        Optional<Problem> lockLeftBehind) {}
+        Optional<Problem> lockLeftBehind) {
+
+    /** Whether it was taken from an empty or another cluster, or has failed to confirm a new one. */
+    public boolean isOfUnconfirmedCluster() {
+        return manifest.warnings().stream()
+                .anyMatch(warning ->
+                        warning.is(BackupMessage.CLUSTER_CHANGED) || warning.is(BackupMessage.NOT_A_NEW_CLUSTER));
+    }
+}

@@ -4,6 +4,7 @@ import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.retention.EvidenceRef;
 import dev.jangada.backup.retention.RetentionCandidate;
 import java.time.Instant;
@@ -126,7 +127,7 @@ public final class EvidenceIndex {
 
     /** The newest complete, not partial backup of a cluster whose newest verification was good. */
     public Optional<Backup> lastVerified(Collection<Backup> backups, String cluster) {
-        return backups.stream()
+        return UidTag.withoutOtherClusters(backups).stream()
                 .filter(backup -> backup.cluster().equals(cluster)
                         && backup.complete()
                         && backup.holds() != Backup.Holds.PART

@@ -123,9 +123,14 @@ public record Backup(Id id, Snapshot snapshot) {
 
     /**
      * The backup that {@code latest} means: the newest complete, not partial one; if all are partial, the newest of
-     * those. It does not depend on local settings, so every workstation gets the same.
+     * those. It is never {@linkplain UidTag#withoutOtherClusters of another cluster}. It does not depend on local settings, so every
+     * workstation gets the same.
      */
     public static Optional<Backup> latest(Collection<Backup> backups) {
+        return newestComplete(UidTag.withoutOtherClusters(backups));
+    }
+
+    static Optional<Backup> newestComplete(Collection<Backup> backups) {
         Comparator<Backup> byTime = Comparator.comparing(Backup::time);
         return backups.stream()
                 .filter(Backup::hasAllObjects)

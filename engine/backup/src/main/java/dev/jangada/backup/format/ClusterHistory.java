@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Which clusters the backups of one name were taken from. Not thread-safe. */
 public final class ClusterHistory {
@@ -66,6 +68,17 @@ public final class ClusterHistory {
         return change(uid, newestFirst);
     }
 
+    /** As {@link UidTag#withoutOtherClusters}, also for backups without a tag while they show a change. Oldest first. */
+    public List<Backup> withoutOtherClusters() {
+        List<Backup> since = change().isPresent() ? sinceConfirmed() : List.of();
+        Set<Backup> others = since.stream()
+                .filter(backup -> !List.of(UidTag.UNKNOWN, uid(since.getLast())).contains(uid(backup)))
+                .collect(Collectors.toSet());
+        return UidTag.withoutOtherClusters(newestFirst.reversed()).stream()
+                .filter(backup -> !others.contains(backup))
+                .toList();
+    }
+
     /** The backups since the newest confirmed one, which is included. */
     public List<Backup> sinceConfirmed() {
         return sinceConfirmed(newestFirst);
@@ -84,7 +97,7 @@ public final class ClusterHistory {
         return Optional.of(new ClusterChange(
                 uid,
                 earlier.values().stream()
-                        .map(ofOne -> Backup.latest(ofOne).orElse(ofOne.getFirst()))
+                        .map(ofOne -> Backup.newestComplete(ofOne).orElse(ofOne.getFirst()))
                         .toList()));
     }
 

@@ -1,6 +1,12 @@
 package dev.jangada.backup.format;
 
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The tag that says which cluster a backup was taken from, so that backups can be compared without reading their manifests.
@@ -26,6 +32,31 @@ public record UidTag(String uid, boolean isConfirmed) {
                 .filter(tag -> tag.startsWith(CONFIRMED) || tag.startsWith(UNCONFIRMED))
                 .findFirst()
                 .map(tag -> new UidTag(tag.substring(tag.indexOf('=') + 1), tag.startsWith(CONFIRMED)));
+    }
+
+    /**
+     * Leaves out the backups that their tags show to be of an empty or another cluster, which the user has not confirmed since. They are
+     * only used where they are named by their ID.
+     */
+    public static List<Backup> withoutOtherClusters(Collection<Backup> backups) {
+        Map<String, Set<String>> confirmed = new HashMap<>();
+        for (Backup backup : backups) {
+            of(backup)
+                    .filter(UidTag::isConfirmed)
+                    .ifPresent(tag -> confirmed
+                            .computeIfAbsent(backup.cluster(), _ -> new HashSet<>())
+                            .add(tag.uid));
+        }
+        return backups.stream()
+                .filter(backup -> of(backup)
+                        .filter(tag -> tag.isOther(confirmed.getOrDefault(backup.cluster(), Set.of())))
+                        .isEmpty())
+                .toList();
+    }
+
+    private boolean isOther(Set<String> confirmed) {
+        // With another --etcd-prefix, all snapshots of a cluster seem to be empty.
+        return !uid.equals(UNKNOWN) && !confirmed.contains(uid) && !(uid.equals(EMPTY) && confirmed.isEmpty());
     }
 
     /** The value of {@link #uid} for a backup with this manifest. */

@@ -9,6 +9,7 @@ import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Timeline;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.etcd.storage.mvcc.Change;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
@@ -208,7 +209,11 @@ public final class Moments {
 
     /** The backups with an etcd snapshot, newest first. Each manifest is read when the stream gets to it. */
     private Stream<Moment> backups(Predicate<Backup> suitable) {
-        return only.map(List::of).orElseGet(() -> backups.list(Optional.of(cluster))).reversed().stream()
+        return only
+                .map(List::of)
+                .orElseGet(() -> UidTag.withoutOtherClusters(backups.list(Optional.of(cluster))))
+                .reversed()
+                .stream()
                 .filter(backup -> backup.withEtcd() && suitable.test(backup))
                 .flatMap(backup -> unchanged(backup).stream());
     }

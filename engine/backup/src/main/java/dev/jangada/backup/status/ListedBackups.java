@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param count the number of readable backups
  * @param misdated backups made with a clock that was ahead; never counted as newest
  * @param newest the newest backup, complete or not
- * @param complete the newest complete backup
+ * @param complete the backup that {@code latest} means
  * @param clusterChange present if the newest backups were taken from another cluster than older ones, and that is unconfirmed
  * @param clusterUid the UID of the cluster that {@code complete} was taken from, if known
  */
@@ -37,8 +37,8 @@ public record ListedBackups(
     /** @param all the backups of one cluster, oldest first */
     static ListedBackups of(Repository repository, List<Backup> all, TrustedTime time) {
         List<Backup> dated = time.correctlyDated(all);
-        Optional<Backup> complete = Backup.latest(dated);
         var history = new ClusterHistory(dated, new Backups(repository)::manifest);
+        Optional<Backup> complete = Backup.latest(history.withoutOtherClusters());
         return new ListedBackups(
                 all.size(),
                 time.misdated(all),

@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.ClusterChange;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.Headroom.Certificate;
 import dev.jangada.backup.schedule.RunStatus;
@@ -217,7 +218,9 @@ final class StatusEvaluator {
 
     /** Reports a running cluster that is not the one in the newest backup, before a backup of it hides that. */
     void sameCluster(ApiStatus api, BackupStatus backups) {
-        if (isOtherCluster(api, backups)) {
+        // Once it has a backup, that is the finding.
+        if (isOtherCluster(api, backups)
+                && !backups.listed().clusterChange().map(ClusterChange::uid).equals(api.clusterUid())) {
             Backup last = backups.listed().complete().orElseThrow();
             add(
                     new NextStep.OpenBackup(last),

@@ -5,6 +5,7 @@ import dev.jangada.problem.Message;
 /** The messages of the backup operations. */
 public enum BackupOperationMessage implements Message {
     CREATED_INCOMPLETE,
+    VOLUMES_OF_OTHER_CLUSTER,
     /** Arguments: the backup, the number of errors, the command that checks the repository. */
     NOT_SOUND,
     WITHOUT_API,

@@ -2,6 +2,7 @@ package dev.jangada.operations.backup;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.filetree.BandwidthLimit;
@@ -17,6 +18,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.jobs.JobNodes;
 import dev.jangada.operations.volumestate.VolumeLock;
 import dev.jangada.operations.volumestate.VolumeStateMessage;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
@@ -151,6 +153,7 @@ public final class BackupVolumes {
         var store = new VolumeStore(repository);
         VolumeRun run;
         try {
+            requireOwnCluster(repository, backup);
             run = VolumeLock.with(
                     cluster,
                     backup.cluster(),
@@ -178,8 +181,9 @@ public final class BackupVolumes {
                     List.of(),
                     List.of(),
                     Optional.of(Remark.of(problem)));
-            if (problem.message() == VolumeStateMessage.VOLUMES_BUSY) {
-                // The run in progress stores the record that counts.
+            if (problem.is(VolumeStateMessage.VOLUMES_BUSY)
+                    || problem.is(BackupOperationMessage.VOLUMES_OF_OTHER_CLUSTER)) {
+                // The run in progress, or the last one of the real cluster, has the record that counts.
                 return run;
             }
         }
@@ -207,6 +211,18 @@ public final class BackupVolumes {
                         cluster.hints()
                                 .command(
                                         "jangada", "backup", "show", backup.id().brief()));
+    }
+
+    /** A volume backup also serves later backups that lack the volume, so that of another cluster would be restored into this one. */
+    private void requireOwnCluster(Repository repository, Backup backup) {
+        if (UidTag.of(backup).filter(tag -> !tag.isConfirmed()).isPresent()
+                && new Backups(repository).clusterChange(backup).isPresent()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    BackupOperationMessage.VOLUMES_OF_OTHER_CLUSTER,
+                    backup.cluster(),
+                    cluster.hints().command("jangada", "backup", "create", "--new-cluster"));
+        }
     }
 
     /** A backup of some namespaces has the images of the one before it. */

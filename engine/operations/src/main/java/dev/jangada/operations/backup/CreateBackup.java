@@ -151,7 +151,8 @@ public final class CreateBackup implements AutoCloseable {
      * @param volumes what happened to each volume; empty if none were to be read
      * @param unprotected names the databases that have neither a consistent copy nor a dump
      * @param areVolumesOmitted whether the settings enable volumes, and the request has left them out
-     * @param isWhole whether everything that was asked for is stored: all objects, and every configured host, etcd and volume, with its database protected
+     * @param isWhole whether everything that was asked for is stored: all objects, and every configured host, etcd and volume, with its database protected,
+     *     of the cluster that the name of the backups stands for
      */
     public record Result(
             CreatedBackup created,
@@ -303,6 +304,7 @@ public final class CreateBackup implements AutoCloseable {
                 volumes.flatMap(run -> new BackupVolumes(cluster).unprotected(created.backup(), run));
         // Not Backup.isWhole(): a limited backup has no holds, and one that omits a part keeps the earlier ones.
         boolean isWhole = created.backup().complete()
+                && !created.isOfUnconfirmedCluster()
                 && created.manifest().warnings().stream()
                         .noneMatch(warning -> MISSING_PARTS.contains(warning.message()))
                 && volumes.map(VolumeRun::isComplete).orElse(true)

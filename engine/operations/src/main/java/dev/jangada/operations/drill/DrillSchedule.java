@@ -9,6 +9,7 @@ import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -44,7 +45,7 @@ public final class DrillSchedule {
     public DrillSchedule(Repository repository, String cluster) {
         this.backups = new Backups(repository);
         this.cluster = cluster;
-        this.all = backups.list(Optional.of(cluster));
+        this.all = UidTag.withoutOtherClusters(backups.list(Optional.of(cluster)));
         this.evidence = new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(cluster)), backups.time(all));
         this.history = DrillHistory.of(evidence);
     }

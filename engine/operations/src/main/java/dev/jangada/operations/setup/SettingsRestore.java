@@ -3,6 +3,7 @@ package dev.jangada.operations.setup;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.PrivateFiles;
@@ -79,11 +80,8 @@ public final class SettingsRestore implements AutoCloseable {
         this.inventory = request.access().inventory();
         this.image = request.additions().image();
         var backups = new Backups(repository);
-        Backup newest = backups.find(Backups.LATEST, Optional.of(cluster), shell.notices()::warn);
-        Backup wanted = backups.clusterChange(newest)
-                .map(change -> change.lastBefore().getLast())
-                .orElse(newest);
-        List<Backup> earlier = backups.list(Optional.of(cluster)).reversed().stream()
+        Backup wanted = backups.find(Backups.LATEST, Optional.of(cluster), shell.notices()::warn);
+        List<Backup> earlier = UidTag.withoutOtherClusters(backups.list(Optional.of(cluster))).reversed().stream()
                 .filter(backup -> !backup.time().isAfter(wanted.time()))
                 .limit(MAX_SEARCHED)
                 .toList();
@@ -103,7 +101,7 @@ public final class SettingsRestore implements AutoCloseable {
                             latest.time(),
                             wanted.id().brief()));
         }
-        this.source = latest.equals(newest) ? "backup:" + Backups.LATEST : latest.sourceName();
+        this.source = latest.equals(wanted) ? "backup:" + Backups.LATEST : latest.sourceName();
         this.saved = earlier.stream()
                 .flatMap(backup -> savedIfIntact(repository, backup).stream())
                 .filter(SavedSettings::isComplete)

@@ -3,6 +3,7 @@ package dev.jangada.operations.source;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
@@ -162,7 +163,7 @@ final class BackupSourceOpener {
             return;
         }
         Instant now = backups.repository().clock().instant();
-        backups.list(Optional.of(latest.cluster())).reversed().stream()
+        UidTag.withoutOtherClusters(backups.list(Optional.of(latest.cluster()))).reversed().stream()
                 .filter(backup -> backup.complete()
                         && backup.time().isAfter(latest.time())
                         && backup.time().isBefore(now))

@@ -2,6 +2,7 @@ package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
@@ -33,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,13 +137,24 @@ public record SourceVolumes(
 
     private static SourceVolumes of(Repository repository, Optional<String> cluster, AsOf asOf) {
         var store = new VolumeStore(repository);
+        List<Backup> all = new Backups(repository).list(cluster);
+        List<Backup> own = UidTag.withoutOtherClusters(all);
         Optional<Backup> base = asOf instanceof AsOf.Time(Instant time)
-                ? new Backups(repository)
-                        .list(cluster).stream()
-                                .filter(backup -> !backup.time().isAfter(time))
-                                .max(Comparator.comparing(Backup::time))
+                ? own.stream().filter(backup -> !backup.time().isAfter(time)).max(Comparator.comparing(Backup::time))
                 : Optional.empty();
-        return new SourceVolumes(repository, store, cluster, store.catalog(cluster), asOf, base);
+        // Earlier releases also read the volumes of an unconfirmed cluster. Only their own backup uses them.
+        var others = new HashSet<>(all);
+        own.forEach(others::remove);
+        if (asOf instanceof AsOf.OfBackup(Backup named)) {
+            others.remove(named);
+        }
+        VolumeCatalog stored = store.catalog(cluster);
+        var catalog = new VolumeCatalog(
+                stored.all().stream()
+                        .filter(volume -> others.stream().noneMatch(volume.origin()::belongsTo))
+                        .toList(),
+                stored.damaged());
+        return new SourceVolumes(repository, store, cluster, catalog, asOf, base);
     }
 
     /** The data of one volume. */

@@ -343,7 +343,7 @@ final class SettingsRestoreTest {
         restored.storeLogin();
 
         assertThat(restored.awaited().uid()).contains("uid");
-        assertThat(restored.awaited().source()).matches("backup:\\p{XDigit}{8}");
+        assertThat(restored.awaited().source()).isEqualTo("backup:latest");
         assertThat(SettingsFile.read(restored.file(), home).settings().hosts())
                 .containsExactly(new HostSettings(
                         "node1",

@@ -210,10 +210,13 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                 .findFirst();
     }
 
-    /** The backup that {@code latest} means for the command, if it is a good one. */
+    /** The backup that {@code latest} means for the command; if it has failed its drill, the newest that has not. */
     private static Offer usual(List<ListedBackup> good) {
-        Optional<Backup> latest =
-                Backup.latest(good.stream().map(ListedBackup::backup).toList());
+        Optional<Backup> latest = Backup.latest(good.stream()
+                        .filter(one -> one.failedDrill().isEmpty())
+                        .map(ListedBackup::backup)
+                        .toList())
+                .or(() -> Backup.latest(good.stream().map(ListedBackup::backup).toList()));
         return Offer.of(good.stream()
                 .filter(one -> latest.filter(one.backup()::equals).isPresent())
                 .findFirst()
