@@ -3,7 +3,6 @@ package dev.jangada.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.lab.SourceTree;
-import dev.jangada.problem.Message;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every message of every module exists in both languages, with the same arguments, and can be formatted. */
 class MessagesTest {
 
-    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*\\bMessage\\b");
+    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*\\b(Message|Warning)\\b");
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\d+)");
 
-    /** The enums of messages, each with the folder of its two bundles. */
+    /** The folder of each pair of bundles, with the names in the enums of its package. */
     static Stream<Arguments> messages() throws IOException, ClassNotFoundException {
-        var found = new ArrayList<Arguments>();
+        var found = new TreeMap<Path, List<String>>();
         var bundles = new TreeSet<Path>();
         for (Path module : SourceTree.modules()) {
             Path sources = module.resolve("src/main/java");
@@ -40,16 +40,18 @@ class MessagesTest {
                 if (declared.find()) {
                     Path folder = sources.relativize(file.getParent());
                     String name = folder.toString().replace('/', '.') + "." + declared.group(1);
-                    found.add(Arguments.of(Class.forName(name), resources.resolve(folder)));
+                    Arrays.stream(Class.forName(name).getEnumConstants())
+                            .map(constant -> ((Enum<?>) constant).name())
+                            .forEach(found.computeIfAbsent(resources.resolve(folder), _ -> new ArrayList<>())::add);
                 }
             }
             walk(resources, "messages.properties").forEach(file -> bundles.add(file.getParent()));
         }
-        assertThat(found.stream().map(each -> each.get()[1]).toList())
-                .as("a bundle has one enum, and an enum has one bundle")
+        assertThat(found.keySet())
+                .as("a bundle has an enum, and an enum has a bundle")
                 .containsExactlyInAnyOrderElementsOf(bundles)
                 .hasSizeGreaterThan(30);
-        return found.stream();
+        return found.entrySet().stream().map(each -> Arguments.of(each.getKey(), each.getValue()));
     }
 
     private static List<Path> walk(Path folder, String end) throws IOException {
@@ -63,11 +65,9 @@ class MessagesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("messages")
-    void bothLanguagesSayTheSame(Class<? extends Enum<? extends Message>> messages, Path folder) throws IOException {
+    void bothLanguagesSayTheSame(Path folder, List<String> names) throws IOException {
         Properties english = read(folder.resolve("messages.properties"));
         Properties portuguese = read(folder.resolve("messages_pt_BR.properties"));
-        List<String> names =
-                Arrays.stream(messages.getEnumConstants()).map(Enum::name).toList();
         assertThat(english.stringPropertyNames()).containsExactlyInAnyOrderElementsOf(names);
         assertThat(portuguese.stringPropertyNames()).containsExactlyInAnyOrderElementsOf(names);
         for (String name : names) {
