@@ -186,12 +186,19 @@ public final class KeepRules {
     /** The backups from which the data of workloads last started. A workload that has failed since then refuses a removal by ID. */
     private List<Entry> lastStarts(String cluster) {
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), TrustedTime.at(now));
-        List<WorkloadRecord> workloads = DrillHistory.of(evidence).keepingLastStart(certainly(cluster));
+        DrillHistory history = DrillHistory.of(evidence);
+        List<WorkloadRecord> workloads = history.keepingLastStart(certainly(cluster));
+        // The backup of the last start may be the one that has failed since.
+        Map<String, Optional<Backup>> lastGood = workloads.stream()
+                .filter(WorkloadRecord::hasFailed)
+                .collect(Collectors.toMap(
+                        WorkloadRecord::name, workload -> history.lastGood(workload.name(), backups(cluster))));
         var entries = new ArrayList<Entry>();
         for (Backup backup : backups(cluster)) {
             // Failures come first, so the refusal names one of them.
             List<WorkloadRecord> started = workloads.stream()
-                    .filter(workload -> workload.lastStartedFrom(backup))
+                    .filter(workload -> workload.lastStartedFrom(backup)
+                            || Optional.of(backup).equals(lastGood.get(workload.name())))
                     .toList();
             if (!started.isEmpty()) {
                 entries.add(new Entry(

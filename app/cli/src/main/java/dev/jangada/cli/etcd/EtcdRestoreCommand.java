@@ -163,7 +163,7 @@ final class EtcdRestoreCommand implements Callable<Integer> {
         }
         try (Repository repository = backups.open(jangada);
                 StoredEtcdData data = backups.browse(jangada, repository)
-                        .etcdData(revision == null ? stored : stored.atRevision(revision))) {
+                        .etcdDataToRestore(revision == null ? stored : stored.atRevision(revision))) {
             if (isOneOfSeveralRuns
                     && stored.at()
                             .filter(at -> !(at instanceof PointInTime.Revision))

@@ -112,7 +112,7 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
         Path local = directory == null ? apply.directory().orElse(null) : directory;
         if (local != null) {
             return extract(
-                    new RestoreVolume(cluster, source, name, cluster.api().namespace(), paths), local);
+                    new RestoreVolume(cluster, source, name, cluster.api().namespace(), paths, apply.force), local);
         }
         SourceName.Live to = apply.cluster().orElse(SourceName.Live.CURRENT);
         VolumeName target = target(cluster, to, name);
@@ -121,7 +121,8 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
                 source,
                 sourcePvc == null ? name : withoutKind(sourcePvc),
                 Optional.of(target.namespace()),
-                paths);
+                paths,
+                apply.force);
         return run(cluster, restore.plan(to, target, !noUndo));
     }
 
@@ -142,7 +143,7 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
         String namespace = named.isEmpty()
                 ? cluster.sources().namespace(to)
                 : named.getFirst().namespace();
-        return RestoreVolume.plan(cluster, source, to, namespace, set(named), !noUndo);
+        return RestoreVolume.plan(cluster, source, to, namespace, set(named), !noUndo, apply.force);
     }
 
     private int replace(Cluster cluster) throws IOException {
@@ -153,7 +154,7 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
                         ? jangada.globals().namespaces()
                         : List.of(named.getFirst().namespace()),
                 named.stream().map(VolumeName::name).toList());
-        return run(cluster, ReplaceVolumes.plan(cluster, SourceName.parse(from), to, request));
+        return run(cluster, ReplaceVolumes.plan(cluster, SourceName.parse(from), to, request, apply.force));
     }
 
     /** The PVCs in the arguments, which must be in one namespace. */

@@ -109,7 +109,8 @@ public final class RestoreJobs {
                 SourceName.parse(source),
                 pvc.name(),
                 Optional.of(pvc.namespace()),
-                List.of());
+                List.of(),
+                /* isForced= */ false);
         start(
                 folder,
                 true,

@@ -27,6 +27,13 @@ public record DrillHistory(List<EvidenceEntry> drills) {
                 .toList());
     }
 
+    /** The drills of one backup. */
+    public DrillHistory of(Backup backup) {
+        return new DrillHistory(drills.stream()
+                .filter(drill -> drill.about().isSameBackup(backup))
+                .toList());
+    }
+
     /** The newest drill, whatever its verdict. */
     public Optional<EvidenceEntry> last() {
         return drills.reversed().stream().findFirst();
@@ -74,10 +81,18 @@ public record DrillHistory(List<EvidenceEntry> drills) {
 
     /** The drill that decides about a backup: a failure that is not cleared, else the newest that passed, else the newest. */
     public Optional<EvidenceEntry> decidingFor(Backup backup) {
-        var own = new DrillHistory(drills.stream()
-                .filter(drill -> drill.about().isSameBackup(backup))
-                .toList());
+        DrillHistory own = of(backup);
         return own.failures().stream().findFirst().or(own::lastPassed).or(own::last);
+    }
+
+    /** The newest of some backups from which the data of a workload has started, and has not failed since. */
+    public Optional<Backup> lastGood(String workload, List<Backup> backups) {
+        return backups.stream()
+                .filter(backup -> of(backup).workloads().stream()
+                        .anyMatch(record -> record.name().equals(workload)
+                                && record.lastStart().isPresent()
+                                && !record.hasFailed()))
+                .max(Comparator.comparing(Backup::time));
     }
 
     /** The drill that a backup has failed, unless it has passed one since. */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * What drills say about the data of workloads.
  *
  * @param all the workloads that drills still take
- * @param lastGood for a failed workload, the backup from which it last started, if that still exists
+ * @param lastGood for a failed workload, the newest existing backup from which it has started, and not failed since
  * @param unchecked for a workload that scheduled drills could not start or judge, the drill that tried it last
  */
 public record WorkloadStatus(
@@ -29,9 +29,7 @@ public record WorkloadStatus(
         var unchecked = new TreeMap<String, EvidenceEntry>();
         for (WorkloadRecord workload : all) {
             if (workload.hasFailed()) {
-                backups.stream()
-                        .filter(workload::lastStartedFrom)
-                        .forEach(backup -> lastGood.put(workload.name(), backup));
+                history.lastGood(workload.name(), backups).ifPresent(backup -> lastGood.put(workload.name(), backup));
             } else if (areScheduled && workload.state() == DrilledWorkload.State.NOT_CHECKED) {
                 history.drills().stream()
                         .filter(drill -> drill.begun().equals(workload.tried()))

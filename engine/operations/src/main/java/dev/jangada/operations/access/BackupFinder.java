@@ -88,8 +88,7 @@ public record BackupFinder(UserSetup user, Optional<String> cluster) {
      */
     public Backup findToRead(Backups backups, String id) {
         Backup backup = find(backups, id, false);
-        // The choice of "latest" has its own warnings.
-        if (!id.equals(Backups.LATEST) && OpenDamage.read(backups.repository()).has(LossKind.BACKUP, backup.id())) {
+        if (OpenDamage.read(backups.repository()).has(LossKind.BACKUP, backup.id())) {
             List<Backup> all = backups.list(Optional.of(backup.cluster()));
             TrustedTime time = backups.time(all);
             var evidence = new EvidenceIndex(

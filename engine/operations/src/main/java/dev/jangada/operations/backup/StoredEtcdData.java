@@ -17,6 +17,7 @@ import dev.jangada.backup.replay.ReplayedSnapshot;
 import dev.jangada.etcd.storage.EtcdFile;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
+import dev.jangada.operations.source.KnownFailures;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -64,6 +65,24 @@ public final class StoredEtcdData implements AutoCloseable {
             return new StoredEtcdData(cluster, backups, name, moment);
         } catch (RuntimeException e) {
             moment.ifPresent(Moment::close);
+            throw e;
+        }
+    }
+
+    /**
+     * Resolves a name for a recovery, or a restore of etcd.
+     *
+     * @throws Problem also if it is {@code latest}, and that is damaged or has failed its drill
+     */
+    public static StoredEtcdData findToRestore(Cluster cluster, Backups backups, SourceName.StoredBackup name) {
+        StoredEtcdData data = find(cluster, backups, name);
+        try {
+            new KnownFailures(backups.repository(), data.backup)
+                    .check(name, _ -> true, /* isForced= */ false)
+                    .ifPresent(cluster.notices()::warn);
+            return data;
+        } catch (RuntimeException e) {
+            data.close();
             throw e;
         }
     }

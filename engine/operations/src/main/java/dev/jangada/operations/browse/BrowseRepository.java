@@ -131,6 +131,11 @@ public record BrowseRepository(Cluster cluster, Repository repository) {
         return StoredEtcdData.find(cluster, store(), name);
     }
 
+    /** The same, as {@link StoredEtcdData#findToRestore} checks it. */
+    public StoredEtcdData etcdDataToRestore(SourceName.StoredBackup name) {
+        return StoredEtcdData.findToRestore(cluster, store(), name);
+    }
+
     /** Opens the files of a volume backup. */
     public StoredTree files(VolumeBackup volume) {
         return new VolumeStore(repository).content(volume).files();

@@ -67,7 +67,7 @@ public final class OwnRecovery implements AutoCloseable {
         }
         Repository repository = cluster.repository().open();
         try {
-            StoredEtcdData data = StoredEtcdData.find(cluster, new Backups(repository), name);
+            StoredEtcdData data = StoredEtcdData.findToRestore(cluster, new Backups(repository), name);
             try {
                 if (data.revision() < data.snapshot().revision()) {
                     throw new Problem(

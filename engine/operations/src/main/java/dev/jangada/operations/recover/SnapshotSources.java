@@ -98,7 +98,7 @@ public record SnapshotSources(Cluster cluster) {
     private ChosenSource stored(String text, SourceName.StoredBackup name) {
         try (Repository opened = cluster.repository().open()) {
             var backups = new Backups(opened);
-            try (StoredEtcdData data = StoredEtcdData.find(cluster, backups, name)) {
+            try (StoredEtcdData data = StoredEtcdData.findToRestore(cluster, backups, name)) {
                 RecoveryScope.requireKubeadm(backups, data.backup());
                 // After all data was lost, the newest moment can be that of an empty cluster which has started since.
                 String end = name.at().orElse(null) instanceof PointInTime.Now now ? "@" + now : "";

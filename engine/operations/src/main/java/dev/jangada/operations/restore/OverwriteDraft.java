@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,17 +39,25 @@ final class OverwriteDraft {
     private final SourceVolumes volumes;
     private final LiveSource live;
     private final String namespace;
+    private final boolean isForced;
     private final PvcSets pvcs;
     private final List<Overwrite> overwrites = new ArrayList<>();
     private final List<VolumeBackup> backups = new ArrayList<>();
     private final List<Reason> notes = new ArrayList<>();
 
-    OverwriteDraft(Cluster cluster, SourceName from, SourceVolumes volumes, LiveSource live, String namespace) {
+    OverwriteDraft(
+            Cluster cluster,
+            SourceName from,
+            SourceVolumes volumes,
+            LiveSource live,
+            String namespace,
+            boolean isForced) {
         this.cluster = cluster;
         this.from = from;
         this.volumes = volumes;
         this.live = live;
         this.namespace = namespace;
+        this.isForced = isForced;
         this.pvcs = new PvcSets(live, namespace);
     }
 
@@ -120,7 +129,11 @@ final class OverwriteDraft {
                 data));
     }
 
-    PlannedRestore plan(RestoreFolder ownFolder) {
+    PlannedRestore plan(Supplier<RestoreFolder> ownFolder) {
+        volumes.failures()
+                .flatMap(failures ->
+                        failures.check(from, backups.getFirst().name().namespace()::equals, isForced))
+                .ifPresent(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
         VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
         noteOlderThan(newest);
         pvcs.workloads().forEach(this::noteOtherReplicas);
@@ -129,7 +142,7 @@ final class OverwriteDraft {
         var data = new SourceData(cluster, volumes, live, live, Optional.empty());
         return PlannedRestore.ofItself(
                 cluster.restores(),
-                ownFolder,
+                ownFolder.get(),
                 live,
                 live,
                 folder -> planner.plan(folder, source, overwrites, notes, data));

@@ -19,7 +19,11 @@ public final class ReplaceVolumes {
      * @throws Problem if the backup or the cluster cannot be read, or no PVC is selected
      */
     public static PlannedRestore plan(
-            Cluster cluster, SourceName from, SourceName.Live to, ReplacementPlanner.Request request) {
+            Cluster cluster,
+            SourceName from,
+            SourceName.Live to,
+            ReplacementPlanner.Request request,
+            boolean isForced) {
         try (var opened = new OpenSources();
                 var forPlanning = new OpenSources()) {
             ObjectSource backup = (request.isNewCluster() ? opened : forPlanning)
@@ -27,6 +31,9 @@ public final class ReplaceVolumes {
             LiveSource live = opened.add(cluster.sources().openLive(to));
             SourceVolumes volumes = SourceVolumes.of(backup).orElseThrow();
             volumes.catalog().damaged().forEach(cluster.notices()::warn);
+            volumes.failures()
+                    .flatMap(failures -> failures.check(from, request.selection()::wantsNamespace, isForced))
+                    .ifPresent(cluster.notices()::warn);
             ObjectSource objects = request.isNewCluster() ? backup : live;
             var planner = new ReplacementPlanner(
                     objects,

@@ -1,7 +1,10 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kube.cluster.restore.plan.Planner;
@@ -9,6 +12,8 @@ import dev.jangada.kube.dump.convert.VersionConverter;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.ClusterStateSource;
+import dev.jangada.operations.source.KnownFailures;
 import dev.jangada.operations.source.MonitoredSource;
 import dev.jangada.operations.source.PartialObjectsSource;
 import dev.jangada.operations.source.ReadProgress;
@@ -19,6 +24,7 @@ import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 
 /** A restore that is about to be planned: its source and its target are open. Whoever plans it gets both; else they are closed with it. */
@@ -26,15 +32,22 @@ public final class RestoreDraft implements AutoCloseable {
 
     private final Restores restores;
     private final OpenSources opened;
+    private final SourceName from;
     private final ObjectSource source;
     private final ObjectSource target;
     private final String namespace;
     private Optional<Cluster> withVolumeData = Optional.empty();
 
     private RestoreDraft(
-            Restores restores, OpenSources opened, ObjectSource source, ObjectSource target, String namespace) {
+            Restores restores,
+            OpenSources opened,
+            SourceName from,
+            ObjectSource source,
+            ObjectSource target,
+            String namespace) {
         this.restores = restores;
         this.opened = opened;
+        this.from = from;
         this.source = source;
         this.target = target;
         this.namespace = namespace;
@@ -56,7 +69,7 @@ public final class RestoreDraft implements AutoCloseable {
             var both = new OpenSources();
             both.add(target);
             both.add(source);
-            return opened.handOver(new RestoreDraft(restores, both, source, target, namespace));
+            return opened.handOver(new RestoreDraft(restores, both, from, source, target, namespace));
         }
     }
 
@@ -96,6 +109,14 @@ public final class RestoreDraft implements AutoCloseable {
         boolean isPlanned = false;
         try {
             RequiredNamespaces.check(options, source, target);
+            List<Reason> notes = source
+                    .as(ClusterStateSource.class)
+                    .flatMap(ClusterStateSource::origin)
+                    .flatMap(origin -> new KnownFailures(origin.repository(), origin.backup())
+                            .check(from, options.selection()::wantsNamespace, options.has(RestoreFlag.FORCE)))
+                    .map(warning -> Reason.of(RestoreMessage.BECAUSE, warning.localized()))
+                    .stream()
+                    .toList();
             Transform transform = RestoreTransform.of(options, source);
             var planner = new Planner(
                     new MonitoredSource(source, progress),
@@ -105,7 +126,7 @@ public final class RestoreDraft implements AutoCloseable {
                     transform,
                     restores.key(),
                     withVolumeData.flatMap(cluster -> SourceData.of(cluster, source, target, options)));
-            Plan plan = planner.plan(folder);
+            Plan plan = planner.plan(folder, notes);
             // Only when all objects have been read is known which are partial.
             source.as(PartialObjectsSource.class)
                     .ifPresent(watched -> watched.partialObjects().requireNone(allowPartial));

@@ -36,9 +36,15 @@ import java.util.function.Supplier;
  * @param volume the PVC in the backup, as {@code NAME} or {@code NAMESPACE/NAME}
  * @param namespace its namespace; can be empty if the name is unique
  * @param paths the files and directories to restore; empty for all
+ * @param isForced whether the user insists on data that is known to be bad
  */
 public record RestoreVolume(
-        Cluster cluster, SourceName from, String volume, Optional<String> namespace, List<String> paths) {
+        Cluster cluster,
+        SourceName from,
+        String volume,
+        Optional<String> namespace,
+        List<String> paths,
+        boolean isForced) {
 
     public RestoreVolume {
         paths = paths.stream()
@@ -77,9 +83,9 @@ public record RestoreVolume(
             List<String> selected =
                     DatabasePaths.withJournals(volumes.store().content(backup).files(), paths);
             var draft = new OverwriteDraft(
-                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace());
+                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace(), isForced);
             draft.add(backup, pvc.name(), data(volumes, backup, selected, savesCurrent));
-            return opened.handOver(draft.plan(ownFolder.get()).keeping(repository));
+            return opened.handOver(draft.plan(ownFolder).keeping(repository));
         }
     }
 
@@ -94,20 +100,21 @@ public record RestoreVolume(
             SourceName.Live to,
             String namespace,
             VolumeSet set,
-            boolean savesCurrent) {
+            boolean savesCurrent,
+            boolean isForced) {
         var _ = SourceVolumes.requireBackup(from);
         try (var opened = new OpenSources()) {
             Repository repository = opened.add(cluster.repository().open());
             SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
             var draft = new OverwriteDraft(
-                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), namespace);
+                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), namespace, isForced);
             for (String pvc : draft.select(set)) {
                 // The plan has the warnings as notes.
-                VolumeBackup backup = new RestoreVolume(cluster, from, pvc, Optional.of(namespace), List.of())
+                VolumeBackup backup = new RestoreVolume(cluster, from, pvc, Optional.of(namespace), List.of(), isForced)
                         .backup(volumes, _ -> {});
                 draft.add(backup, pvc, data(volumes, backup, List.of(), savesCurrent));
             }
-            return opened.handOver(draft.plan(cluster.restores().create()).keeping(repository));
+            return opened.handOver(draft.plan(cluster.restores()::create).keeping(repository));
         }
     }
 

@@ -224,8 +224,7 @@ public record SourceVolumes(
         }
         Set<String> namespaces =
                 volumes.stream().map(volume -> volume.name().namespace()).collect(Collectors.toSet());
-        (asOf instanceof AsOf.OfBackup(Backup backup) ? Optional.of(backup) : base)
-                .ifPresent(backup -> warnings.addAll(new FailedDrills(repository, backup).warnings(namespaces)));
+        failures().ifPresent(failures -> warnings.addAll(failures.ofWorkloads(namespaces)));
         for (VolumeBackup volume : volumes) {
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
                 warnings.add(new Problem(
@@ -255,6 +254,12 @@ public record SourceVolumes(
                                     sourceOf(good).toString()))));
         }
         return warnings;
+    }
+
+    /** What is known against the backup of this source, if it has one. */
+    public Optional<KnownFailures> failures() {
+        return (asOf instanceof AsOf.OfBackup(Backup backup) ? Optional.of(backup) : base)
+                .map(backup -> new KnownFailures(repository, backup));
     }
 
     /** Says once for all volumes that their data is newer than the moment, or that the user may expect newer data. */

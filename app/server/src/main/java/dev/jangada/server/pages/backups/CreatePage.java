@@ -201,7 +201,8 @@ public record CreatePage(ClusterData data, BackupJobs jobs) {
                 Section.BACKUPS,
                 head(
                         crumb(),
-                        (isComplete && !lacksVolumes && !created.isOfUnconfirmedCluster() ? Mark.OK : Mark.PARTIAL).headline(title),
+                        (isComplete && !lacksVolumes && !created.isOfUnconfirmedCluster() ? Mark.OK : Mark.PARTIAL)
+                                .headline(title),
                         p(text(BackupsMessage.CREATED_FACT, created.manifest().objects(), format.took(created.took()))),
                         volumes.map(run -> p(text(BackupsMessage.CREATED_VOLUMES, run.pvcs(), run.dumps()))),
                         Pin.initial(created.backup())

@@ -1,0 +1,21 @@
+package dev.jangada.operations.source;
+
+import dev.jangada.problem.Warning;
+
+/** What is known against the backup that a restore or a recovery reads. */
+public enum SourceWarning implements Warning {
+    /** As {@code latest}, the backup is refused. Whoever names it has chosen it. */
+    BACKUP_FAILED_DRILL(Outcome.HELD_BACK),
+    LATEST_DAMAGED(Outcome.HELD_BACK);
+
+    private final Outcome outcome;
+
+    SourceWarning(Outcome outcome) {
+        this.outcome = outcome;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return outcome;
+    }
+}
