@@ -133,15 +133,19 @@ record RestoreRun(
      * Plans to undo a restore.
      *
      * @param done the folder of the restore to undo
-     * @param to the target that the user names; empty for the restore's
      * @param repository where the volume data is that the restore has saved
      */
     static RestoreRun undo(
-            Jangada jangada, RestoreFolder done, Optional<SourceName.Live> to, RepositoryAccessOptions repository) {
+            Jangada jangada, RestoreFolder done, ApplyOptions options, RepositoryAccessOptions repository) {
         PlanHeader header = Plan.open(done.plan()).header();
         Cluster cluster = repository.cluster(jangada);
         PlannedRestore planned = PlannedRestore.undo(
-                cluster.sources(), restores(jangada), done, target(jangada, header, to), restores(jangada)::create);
+                cluster.sources(),
+                restores(jangada),
+                done,
+                target(jangada, header, options.cluster()),
+                options.force,
+                restores(jangada)::create);
         return new RestoreRun(jangada, cluster, planned, List.of(), FollowUpCommand.of(jangada, repository));
     }
 

@@ -3,13 +3,21 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoreReport;
+import dev.jangada.problem.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code jangada restore undo}: undoes a restore, with a plan of its own. */
 @Command(name = "undo")
 final class RestoreUndoCommand extends EarlierRestoreCommand {
+
+    private static final Set<RestoreMessage> KEPT =
+            Set.of(RestoreMessage.CHANGED_SINCE, RestoreMessage.STILL_USED, RestoreMessage.USERS_UNKNOWN);
 
     /** Only needed to undo a restore that has overwritten volume data. */
     @Mixin
@@ -23,8 +31,23 @@ final class RestoreUndoCommand extends EarlierRestoreCommand {
     public Integer call() throws IOException {
         RestoreFolder done = earlier("undo");
         done.repositoryCopy().ifPresent(copy -> repository.preferCopy(jangada, copy));
-        try (RestoreRun undo = RestoreRun.undo(jangada, done, apply.cluster(), repository)) {
-            return finish(undo);
+        try (RestoreRun undo = RestoreRun.undo(jangada, done, apply, repository)) {
+            int code = finish(undo);
+            if (code == ExitCode.INCOMPLETE.code() && !apply.force && keepsObjects(undo)) {
+                jangada.terminal().flush();
+                jangada.terminal()
+                        .note(
+                                RestoreCommandMessage.RESTORE_UNDO_REGARDLESS,
+                                undo.followUp().with(id, "--force"));
+            }
+            return code;
         }
+    }
+
+    /** Whether the undo has left objects that {@code --force} takes too. A dry run has no files any more. */
+    private static boolean keepsObjects(RestoreRun undo) {
+        return Files.exists(undo.folder().plan())
+                && RestoreReport.of(undo.folder()).failures().stream()
+                        .anyMatch(failure -> KEPT.contains(failure.reason().message()));
     }
 }

@@ -302,6 +302,18 @@ class ConsequencesInClusterTest {
         String startId = RestoreCli.idToUndo(started);
         assertThat(cli.run("report", startId).out()).contains(": start of " + id + " → ", "\nReady Pods: 5 of 5.\n");
         assertThat(cli.run("start", id, "--yes").err()).contains("Nothing to start");
+
+        // Only the Deployment was changed by someone else.
+        CliResult undone = cli.run("undo", id, "--yes", "--confirm", "5");
+        assertThat(undone.code()).as(undone.out() + undone.err()).isEqualTo(3);
+        assertThat(undone.err()).contains("jangada restore undo " + id + " --force");
+        assertThat(workloads(namespace.settle().of("Pod"))).containsExactly("web", "web");
+        assertThat(api.answers(webhook)).isFalse();
+        assertThat(api.answers("/api/v1/namespaces/stopped/services/web")).isTrue();
+        CliResult forced = cli.run("undo", id, "--yes", "--confirm", "2", "--force");
+        assertThat(forced.code()).as(forced.out() + forced.err()).isZero();
+        assertThat(namespace.settle().of("Pod")).isEmpty();
+        assertThat(api.answers("/api/v1/namespaces/stopped/services/web")).isFalse();
     }
 
     @Test

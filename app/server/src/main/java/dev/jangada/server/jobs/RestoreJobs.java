@@ -131,7 +131,13 @@ public final class RestoreJobs {
         start(
                 folder,
                 true,
-                job -> PlannedRestore.undo(data.sources(), restores, done, SourceName.Live.CURRENT, () -> folder)
+                job -> PlannedRestore.undo(
+                                data.sources(),
+                                restores,
+                                done,
+                                SourceName.Live.CURRENT,
+                                /* force= */ false,
+                                () -> folder)
                         .close());
         return folder.id();
     }

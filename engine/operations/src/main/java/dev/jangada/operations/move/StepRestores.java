@@ -76,6 +76,7 @@ record StepRestores(
                 target.restores(),
                 done,
                 SourceName.Live.CURRENT,
+                /* force= */ false,
                 () -> steps().create(Steps.Kind.UNDO));
     }
 

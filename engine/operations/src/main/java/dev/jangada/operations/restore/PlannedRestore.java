@@ -118,6 +118,7 @@ public record PlannedRestore(
      *
      * @param done the folder of the restore to undo
      * @param to the running cluster
+     * @param force whether objects are undone although they have changed since, or are in use
      * @param folder gives the folder of the undo, once source and target are open
      */
     public static PlannedRestore undo(
@@ -125,6 +126,7 @@ public record PlannedRestore(
             Restores restores,
             RestoreFolder done,
             SourceName.Live to,
+            boolean force,
             Supplier<RestoreFolder> folder) {
         try (var opened = new OpenSources()) {
             LiveSource target = opened.add(sources.openLive(to));
@@ -133,7 +135,7 @@ public record PlannedRestore(
                     ? new SourceName.Dump(done.before())
                     : new SourceName.Live(target.provenance().context().orElse(""));
             ObjectSource before = opened.add(sources.open(saved));
-            var planner = new UndoPlanner(done, before, target, restores.key());
+            var planner = new UndoPlanner(restores, done, before, target, force);
             return opened.handOver(ofItself(restores, folder.get(), before, target, planner::plan));
         }
     }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Takes objects out of a plan: in the copy they stay as they are, and say why. */
 public final class ReducedPlan {
@@ -21,14 +23,29 @@ public final class ReducedPlan {
      * @throws dev.jangada.problem.Problem if the plan is damaged, or the copy cannot be written
      */
     public static Plan write(Plan plan, Set<Integer> entries, RestoreFolder folder) {
+        Set<ObjectKey> containers = keptContainers(plan, entries);
+        return copy(plan, folder, (entry, number) -> {
+            boolean staysFilled = entry.action() == Action.DELETE && containers.contains(entry.target());
+            return (entries.contains(number) && entry.action().writes()) || staysFilled
+                    ? takenOut(entry, Action.SKIP, Reason.of(RestoreMessage.DESELECTED))
+                    : entry;
+        });
+    }
+
+    /** Rewrites the plan of a folder, so that some objects cannot be deleted, each for a reason. */
+    public static Plan keep(Plan plan, Map<ObjectKey, Reason> kept, RestoreFolder folder) {
+        return kept.isEmpty()
+                ? plan
+                : copy(plan, folder, (entry, _) -> {
+                    Reason reason = kept.get(entry.target());
+                    return reason == null ? entry : takenOut(entry, Action.CANNOT, reason);
+                });
+    }
+
+    private static Plan copy(Plan plan, RestoreFolder folder, BiFunction<PlanEntry, Integer, PlanEntry> change) {
         try (var writer = new PlanWriter(folder.plan())) {
             PlanWriter.Block copy = writer.block();
-            Set<ObjectKey> containers = keptContainers(plan, entries);
-            plan.entries((entry, number) -> {
-                boolean staysFilled = entry.action() == Action.DELETE && containers.contains(entry.target());
-                copy.add(
-                        (entries.contains(number) && entry.action().writes()) || staysFilled ? takenOut(entry) : entry);
-            });
+            plan.entries((entry, number) -> copy.add(change.apply(entry, number)));
             PlanHeader header = plan.header();
             return writer.finish(new PlanHeader(
                     Instant.now(),
@@ -63,10 +80,10 @@ public final class ReducedPlan {
         return containers;
     }
 
-    private static PlanEntry takenOut(PlanEntry entry) {
-        return PlanEntry.builder(Action.SKIP, entry.kind(), entry.source(), entry.target())
+    private static PlanEntry takenOut(PlanEntry entry, Action action, Reason reason) {
+        return PlanEntry.builder(action, entry.kind(), entry.source(), entry.target())
                 .live(entry.live())
-                .reason(Reason.of(RestoreMessage.DESELECTED))
+                .reason(reason)
                 .build();
     }
 }

@@ -63,6 +63,8 @@ public enum RestoreMessage implements Message, Coded {
     NO_RESTORE("no-restore"),
     UNDOES("undoes"),
     CHANGED_SINCE("changed-since"),
+    STILL_USED("still-used"),
+    USERS_UNKNOWN("users-unknown"),
     NOT_EMPTY("not-empty"),
     CONTENT_UNKNOWN("content-unknown"),
     WEBHOOK_DOWN("webhook-down"),

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -154,6 +155,25 @@ public final class Restores {
             }
         });
         return undos;
+    }
+
+    /** The starts of a restore that have begun, and their undos, the oldest first. Restores with damaged files are skipped. */
+    public List<RestoreFolder> startsOf(RestoreFolder restore) {
+        var starts = new LinkedHashMap<String, RestoreFolder>();
+        for (RestoreFolder folder : list()) {
+            try {
+                if (Files.exists(folder.journal())) {
+                    Plan plan = Plan.open(folder.plan());
+                    if (plan.header().notes().contains(Reason.of(RestoreMessage.STARTS, restore.id()))
+                            || undoneBy(plan).anyMatch(starts::containsKey)) {
+                        starts.put(folder.id(), folder);
+                    }
+                }
+            } catch (Problem damaged) {
+                System.getLogger(Restores.class.getName()).log(System.Logger.Level.DEBUG, folder.id(), damaged);
+            }
+        }
+        return List.copyOf(starts.values());
     }
 
     /** Visits the newest restore first, so an undo comes before its restore. Restores with damaged files are skipped. */

@@ -152,7 +152,7 @@ final class Restoring {
 
     Plan planUndo(Plan plan, ObjectSource saved, Path target) {
         try (LiveSource live = open(target)) {
-            return new UndoPlanner(folder(plan), saved, live, restores.key()).plan(restores.create());
+            return new UndoPlanner(restores, folder(plan), saved, live, false).plan(restores.create());
         }
     }
 

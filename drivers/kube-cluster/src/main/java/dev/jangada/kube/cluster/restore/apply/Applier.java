@@ -24,6 +24,7 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
+import dev.jangada.kube.cluster.restore.analysis.ObjectsInUse;
 import dev.jangada.kube.cluster.restore.data.DataRun;
 import dev.jangada.kube.cluster.restore.data.SetOverwriter;
 import dev.jangada.kube.cluster.restore.data.VolumeFiller;
@@ -56,9 +57,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a plan: writes what its entries say and nothing else, and records each result in the journal. Entries that the journal has as done
@@ -222,6 +225,11 @@ public final class Applier {
         private final PostponedEntries postponed = new PostponedEntries();
         private final List<Numbered> overwritten = new ArrayList<>();
         private Optional<Wave> wave = Optional.empty();
+
+        /** The deletions that have failed in this run. */
+        private final Set<Integer> notDeleted = ConcurrentHashMap.newKeySet();
+
+        private @Nullable Map<ObjectKey, Reason> inUse;
 
         private Run(
                 JournalWriter journal, ObjectApplier objects, Throttle throttle, VolumeBinder volumes, DataRun data) {
@@ -497,15 +505,40 @@ public final class Applier {
         }
 
         private void delete(PlanBlock block, boolean owned) {
+            int failed = notDeleted.size();
             try (var workers = new Workers(throttle)) {
                 block.entries(numbered -> {
                     PlanEntry entry = numbered.entry();
                     boolean now = entry.action() == Action.DELETE && entry.ownersLater() == owned;
                     if (now && !journal.progress().isDone(numbered.number())) {
-                        workers.run(() -> journal.writeResult(objects.delete(numbered)));
+                        Reason used = inUse().get(entry.target());
+                        if (used == null) {
+                            workers.run(() -> delete(numbered));
+                        } else {
+                            journal.writeResult(EntryResult.failed(numbered.number(), used));
+                        }
                     }
                 });
             }
+            if (notDeleted.size() > failed) {
+                inUse = null;
+            }
+        }
+
+        private void delete(Numbered numbered) {
+            EntryResult result = objects.delete(numbered);
+            if (result.outcome() == Outcome.FAILED) {
+                notDeleted.add(numbered.number());
+            }
+            journal.writeResult(result);
+        }
+
+        /** An undo looks again: since its plan, objects may have been deselected, got new users, or refused to be deleted. */
+        private Map<ObjectKey, Reason> inUse() {
+            if (inUse == null) {
+                inUse = ObjectsInUse.of(plan, source, target, notDeleted::contains);
+            }
+            return inUse;
         }
 
         private void setOwners(PlanBlock block) {

@@ -18,16 +18,19 @@ import dev.jangada.kube.cluster.restore.PlanWriter;
 import dev.jangada.kube.cluster.restore.PlannedChange;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.ReducedPlan;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.kube.cluster.restore.WrittenObjectIndex;
 import dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer;
+import dev.jangada.kube.cluster.restore.analysis.ObjectsInUse;
 import dev.jangada.kube.cluster.restore.apply.DriftDetector;
 import dev.jangada.kube.cluster.restore.apply.OwnerUids;
 import dev.jangada.kube.cluster.restore.apply.PendingEntries;
@@ -61,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans to undo a restore: objects that it created are deleted, objects that it changed or deleted are put back from the saved ones. Objects
- * that someone has changed since are left alone, and named. The saved objects are the source of the plan.
+ * that someone has changed since are left alone, and named, and so are {@link ObjectsInUse}. The saved objects are the source of the plan.
  */
 public final class UndoPlanner {
 
@@ -84,6 +87,8 @@ public final class UndoPlanner {
     private final ObjectSource saved;
     private final RestoreTarget target;
     private final FingerprintKey key;
+    private final StartedObjects started;
+    private final boolean force;
     private final Plan plan;
     private final RestoreProgress progress;
     /** Compares live objects as the restore did. */
@@ -106,12 +111,15 @@ public final class UndoPlanner {
      *
      * @param saved the objects that the restore had saved; a source without objects if it overwrote none
      * @param target the cluster of the restore
+     * @param force whether objects are deleted and put back although they have changed since, or are in use
      */
-    public UndoPlanner(RestoreFolder restore, ObjectSource saved, LiveSource target, FingerprintKey key) {
+    public UndoPlanner(Restores restores, RestoreFolder restore, ObjectSource saved, LiveSource target, boolean force) {
         this.restore = restore;
         this.saved = saved;
         this.target = new RestoreTarget(target);
-        this.key = key;
+        this.key = restores.key();
+        this.started = new StartedObjects(restores.startsOf(restore));
+        this.force = force;
         this.overwrites = new OverwritePlanner(target, key);
         this.plan = Plan.open(restore.plan());
         this.progress = RestoreProgress.of(restore.journal());
@@ -148,14 +156,17 @@ public final class UndoPlanner {
                 plan(block, written, writer.block(), deletedPvcs);
             });
             deletedPvcs.plan();
+            planCreatedAtStart(writer.block());
             planLeftovers(writer.block());
-            return writer.finish(PlanHeader.builder(
-                            saved, target.identity(), writesData ? AS_SAVED.and(RestoreFlag.VOLUME_DATA) : AS_SAVED)
+            RestoreOptions options = force ? AS_SAVED.and(RestoreFlag.FORCE) : AS_SAVED;
+            Plan undo = writer.finish(PlanHeader.builder(
+                            saved, target.identity(), writesData ? options.and(RestoreFlag.VOLUME_DATA) : options)
                     .counts(writer.counts())
                     .webhookConvertedKinds(plan.header().webhookConvertedKinds())
                     .notes(List.of(Reason.of(RestoreMessage.UNDOES, restore.id())))
                     .obstacles(OverwritePlanner.obstacles(overwritten))
                     .build());
+            return ReducedPlan.keep(undo, ObjectsInUse.of(undo, saved, target, _ -> false), folder);
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
@@ -184,6 +195,18 @@ public final class UndoPlanner {
             pending.takeRemaining(
                     each -> planEntry.accept(each, served && few ? find(each.entry()) : Optional.empty()));
         }
+    }
+
+    private void planCreatedAtStart(PlanWriter.Block block) {
+        started.forEachCreated((entry, written) -> find(entry)
+                .filter(live -> !DriftDetector.isTerminating(live))
+                .ifPresent(live -> {
+                    boolean isOwn = written.uid().equals(live.uid())
+                            && (force
+                                    || written.matches(live)
+                                    || entry.desired().equals(Optional.of(key.of(asSaved.content(live)))));
+                    block.add(analyzed(isOwn ? delete(entry, live) : changedSince(entry, live), Optional.of(live)));
+                }));
     }
 
     private void planLeftovers(PlanWriter.Block block) {
@@ -305,7 +328,7 @@ public final class UndoPlanner {
         if (progress.has(number, Outcome.SAME)) {
             return Optional.empty();
         }
-        Optional<Written> written = index.find(number);
+        Optional<Written> written = index.find(number).map(then -> started.after(entry.target(), then));
         if (entry.replacement().isPresent()) {
             dataNamespaces.add(entry.namespace());
             if (entry.has(PlannedData.Use.RESERVE)
@@ -349,10 +372,7 @@ public final class UndoPlanner {
                         .orElseGet(() -> restored.isCreatedByThisRestore(live));
         boolean waits = DataMarks.restoreOf(live).equals(restore.id());
         return (created || waits) && !DriftDetector.isTerminating(live)
-                ? Optional.of(builder(Action.DELETE, entry)
-                        .live(Optional.of(live(live)))
-                        .ownersLater(OwnerUids.hasOwners(live))
-                        .build())
+                ? Optional.of(delete(entry, live))
                 : Optional.empty();
     }
 
@@ -362,13 +382,7 @@ public final class UndoPlanner {
         if ((!recorded && !restored.isCreatedByThisRestore(live)) || DriftDetector.isTerminating(live)) {
             return Optional.empty();
         }
-        return Optional.of(
-                isAsRestored(live, entry, written)
-                        ? builder(Action.DELETE, entry)
-                                .live(Optional.of(live(live)))
-                                .ownersLater(OwnerUids.hasOwners(live))
-                                .build()
-                        : changedSince(entry, live));
+        return Optional.of(isAsRestored(live, entry, written) ? delete(entry, live) : changedSince(entry, live));
     }
 
     private Optional<PlanEntry> undoChange(
@@ -427,12 +441,13 @@ public final class UndoPlanner {
                 .map(asSaved::content);
     }
 
-    /** Whether nobody has changed an object since it was restored. */
+    /** Whether nobody has changed an object since it was restored. If the user insists, only that nobody has replaced it. */
     private boolean isAsRestored(KubeObject live, PlanEntry entry, Optional<Written> written) {
         if (written.filter(then -> !then.uid().equals(live.uid())).isPresent()) {
             return false;
         }
-        return written.filter(then -> then.matches(live)).isPresent()
+        return force
+                || written.filter(then -> then.matches(live)).isPresent()
                 || CopiedServices.isAsPlanned(key, entry, restored.content(live));
     }
 
@@ -440,7 +455,7 @@ public final class UndoPlanner {
     private boolean isAsChanged(KubeObject live, PlanEntry entry, Optional<Written> written) {
         return switch (entry.updateStrategy().orElse(UpdateStrategy.REPLACE)) {
             case REPLACE, RECREATE -> isAsRestored(live, entry, written);
-            case MERGE -> written.map(then -> then.matches(live)).orElse(true);
+            case MERGE -> force || written.map(then -> then.matches(live)).orElse(true);
             // Kubelet and the volume controller write these all the time.
             case PATCH_NODE, REBIND_VOLUME -> true;
         };
@@ -452,6 +467,13 @@ public final class UndoPlanner {
 
     private Live live(KubeObject object) {
         return new Live(object.uid(), object.resourceVersion(), key.of(asSaved.content(object)));
+    }
+
+    private PlanEntry delete(PlanEntry entry, KubeObject live) {
+        return builder(Action.DELETE, entry)
+                .live(Optional.of(live(live)))
+                .ownersLater(OwnerUids.hasOwners(live))
+                .build();
     }
 
     private PlanEntry recreate(PlanEntry entry, KubeObject before) {
