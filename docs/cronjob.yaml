@@ -76,6 +76,8 @@ kind: PersistentVolumeClaim
 metadata:
   name: jangada
   namespace: jangada
+  labels:
+    velero.io/exclude-from-backup: "true" # it holds the backups
 spec:
   accessModes: [ReadWriteOnce]
   resources: {requests: {storage: 50Gi}}

@@ -10,7 +10,7 @@ clusters: {}
 #    # An existing Secret. Its keys become files beside jangada.yaml: passphrase, kubeconfig, and any that the settings name.
 #    secret: jangada-production
 #    # The cluster that the chart is installed in. It needs no kubeconfig, and gets a ClusterRole that reads everything.
-#    # With settings.volumes, that role also has the permissions for volume backups.
+#    # Unless settings.volumes is false, its volumes are backed up, and that role has the permissions for it.
 #    local: false
 #    # Overrides envSecret below.
 #    envSecret: ""

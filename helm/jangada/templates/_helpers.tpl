@@ -51,6 +51,10 @@ jangada.dev/cluster: {{ . | quote }}
 {{- $_ := set $defaults.schedule "calendar" . }}
 {{- end }}
 {{- $settings = mergeOverwrite $defaults $settings }}
+{{- /* Only for the local cluster can the chart grant the permissions. */}}
+{{- if and $cluster.local (not (hasKey $settings "volumes")) }}
+{{- $_ := set $settings "volumes" true }}
+{{- end }}
 {{- include "jangada.dropNulls" $settings }}
 {{- include "jangada.chooseTransport" (dict "settings" $settings "root" .root) }}
 {{- include "jangada.requireHosts" (dict "settings" $settings "name" .name) }}

@@ -130,9 +130,27 @@ final class ChartTest {
         assertThat(secrets(jobPod("fleet-north"))).containsExactly("north-files");
         assertThat(secrets(deployedPod("fleet-web"))).containsExactly("users", "tls");
         assertThat(may(jobPod("fleet-home"), "list", "secrets")).isTrue();
-        assertThat(may(jobPod("fleet-home"), "create", "pods")).isFalse();
+        assertThat(may(jobPod("fleet-home"), "create", "secrets")).isFalse();
         assertThat(may(jobPod("fleet-north"), "list", "secrets")).isFalse();
         assertThat(may(deployedPod("fleet-web"), "list", "secrets")).isFalse();
+    }
+
+    @Test
+    void onlyTheLocalClusterHasVolumeBackupsByDefault(@TempDir Path directory) throws IOException {
+        JsonNode files =
+                cluster.api().get("/api/v1/namespaces/jangada/configmaps/fleet").path("data");
+
+        VolumeSettings home = SettingsFile.parse(
+                        directory.resolve("jangada.yaml"),
+                        files.path("home.yaml").asText(),
+                        directory)
+                .settings()
+                .volumes();
+
+        assertThat(home.isScheduled() && home.databaseCommands() && home.pauseTogether())
+                .isTrue();
+        assertThat(home.jobs()).isPresent();
+        assertThat(files.path("north.yaml").asText()).doesNotContain("volumes");
     }
 
     @Test
@@ -155,7 +173,7 @@ final class ChartTest {
 
     @Test
     void volumesWithoutHostsUseJobsWithTheImageOfTheChart(@TempDir Path directory) throws IOException {
-        String values = VALUES.replace("retention: {keepDaily: 7}", "volumes: true")
+        String values = VALUES.replace("retention: {keepDaily: 7}", "volumes: {databaseCommands: false}")
                         .replace(
                                 "retention: {keepDaily: 30}",
                                 "volumes: {snapshots: false, jobs: {namespace: movers, credentialsFile: jobs.env}}")
@@ -272,9 +290,11 @@ final class ChartTest {
     }
 
     @Test
-    void theManifestInTheManualAgreesWithTheChart() {
+    void theManifestInTheManualAgreesWithTheChart() throws IOException {
+        var _ = helm.withChart(withVolumes("false", "false"), "install", "objects")
+                .orFail();
         String roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles/";
-        assertThat(cluster.api().get(roles + "jangada:fleet-reader").path("rules"))
+        assertThat(cluster.api().get(roles + "jangada:objects-reader").path("rules"))
                 .isEqualTo(cluster.api().get(roles + "jangada-backup").path("rules"));
         for (String field : List.of("/securityContext", "/containers/0/securityContext", "/containers/0/resources")) {
             assertThat(jobPod("jangada").at(field))

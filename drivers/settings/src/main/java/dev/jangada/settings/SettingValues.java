@@ -190,6 +190,7 @@ final class SettingValues {
         boolean pauses = !Boolean.FALSE.equals(value(VOLUMES_PAUSE));
         return new VolumeSettings(
                 Boolean.TRUE.equals(value(VOLUMES)),
+                value(VOLUMES) == null,
                 "annotated".equals(value(VOLUMES_SELECT)),
                 list(VOLUMES_INCLUDE_NAMESPACES),
                 list(VOLUMES_EXCLUDE_NAMESPACES),

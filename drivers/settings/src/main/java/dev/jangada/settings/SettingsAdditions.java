@@ -104,6 +104,8 @@ public record SettingsAdditions(String text, List<String> added) {
                 Arrays.stream(value.split(",", -1)).map(String::strip).forEach(list::add);
             } else if (setting.type() == ValueType.COUNT && value.matches("\\d{1,9}")) {
                 section.put(setting.word(), Integer.parseInt(value));
+            } else if (setting.type() == ValueType.FEATURE) {
+                section.put(setting.word(), Boolean.parseBoolean(value));
             } else {
                 section.put(setting.word(), value);
             }

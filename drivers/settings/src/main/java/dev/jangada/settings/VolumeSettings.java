@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * How the data in PVCs is backed up. Lists hold globs; an empty list includes everything, or excludes nothing.
  *
  * @param enabled whether every backup includes volume data; the other values also apply if a command asks for it
+ * @param isUndecided whether the settings say nothing about volumes, so that PVCs without a backup are a finding
  * @param onlyAnnotated whether a PVC is backed up only if an annotation selects it
  * @param excludeClaims globs for {@code NAMESPACE/NAME}
  * @param excludePaths patterns for paths in every volume
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  */
 public record VolumeSettings(
         boolean enabled,
+        boolean isUndecided,
         boolean onlyAnnotated,
         List<String> includeNamespaces,
         List<String> excludeNamespaces,

@@ -65,6 +65,10 @@ final class SetupOptions {
         var values = new EnumMap<Setting, String>(Setting.class);
         values.putAll(detected(jangada));
         Optional.ofNullable(inventory).ifPresent(path -> values.put(Setting.CLUSTER_INVENTORY, absolute(path)));
+        if (values.containsKey(Setting.CLUSTER_INVENTORY)) {
+            // The inventory gives SSH access to all nodes.
+            values.put(Setting.VOLUMES, "true");
+        }
         Optional.ofNullable(cluster)
                 .or(jangada.globals()::memberName)
                 .ifPresent(name -> values.put(Setting.CLUSTER_NAME, name));

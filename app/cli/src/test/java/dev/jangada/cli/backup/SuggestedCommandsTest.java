@@ -43,8 +43,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -261,6 +263,56 @@ class SuggestedCommandsTest {
     void noVolumeBackup() throws IOException {
         configure("volumes: true");
         advice.solve(FindingType.NO_VOLUME_BACKUP);
+    }
+
+    @Test
+    void boundPvcsNeedABackupOrAnExclusion() throws IOException {
+        var _ = backUp();
+        String claim = """
+                ---
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %1$s, namespace: default, labels: {%2$s}},
+                 spec: {volumeName: %1$s, storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                """;
+        String file = Files.writeString(
+                        folder.resolve("claims.yaml"),
+                        claim.formatted("data", "")
+                                + claim.formatted("pending", "")
+                                + claim.formatted("cache", "velero.io/exclude-from-backup: 'true'")
+                                + Stream.of("data", "cache").map("""
+                ---
+                {apiVersion: v1, kind: PersistentVolume, metadata: {name: %1$s},
+                 spec: {hostPath: {path: /srv/%1$s}, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}}
+                """::formatted).collect(Collectors.joining()))
+                .toString();
+        var _ = CLUSTER.kubectl("create", "-f", file).orFail();
+        try {
+            var _ = CLUSTER.kubectl(
+                            "wait",
+                            "-n",
+                            "default",
+                            "pvc/data",
+                            "pvc/cache",
+                            "--for=jsonpath={.status.phase}=Bound",
+                            "--timeout=120s")
+                    .orFail();
+
+            assertThat(advice.text(FindingType.VOLUMES_NOT_SET_UP))
+                    .contains("1 PVC has no backup (default/data)", "jangada setup");
+            assertThat(advice.status().path("verdict").asText()).isEqualTo("degraded");
+            String settings = Files.readString(folder.resolve("jangada.yaml"));
+            for (String answer :
+                    List.of("volumes: false", "volumes: true", "selection: {excludeNamespaces: [default]}")) {
+                Files.writeString(folder.resolve("jangada.yaml"), settings + answer + "\n");
+                assertThat(advice.finding(FindingType.VOLUMES_NOT_SET_UP))
+                        .as(answer)
+                        .isEmpty();
+            }
+            Files.writeString(folder.resolve("jangada.yaml"), settings);
+            var _ = new StoredVolumes(user).backUp(Instant.now(), List.of("default/data"), List.of());
+            assertThat(advice.finding(FindingType.VOLUMES_NOT_SET_UP)).isEmpty();
+        } finally {
+            var _ = CLUSTER.kubectl("delete", "-f", file).orFail();
+        }
     }
 
     @Test

@@ -105,6 +105,7 @@ class ConfigCommandsTest {
                 .contains(
                         "is valid",
                         "cluster.name: shop\n",
+                        "volumes: true\n",
                         "cluster.context: admin@shop\n",
                         "cluster.kubeconfig: " + kubeconfig,
                         "cluster.inventory: " + inventory);

@@ -55,6 +55,9 @@ record CheckedTypes(StatusRequest order, ClusterStatus status) {
         if (type.layer().equals(Optional.of(Layer.OBJECT_LOCK)) || type == FindingType.FILES_HIDDEN) {
             return type == FindingType.LOCKS_UNKNOWN || !status.has(FindingType.LOCKS_UNKNOWN);
         }
+        if (type == FindingType.VOLUMES_NOT_SET_UP) {
+            return status.api().flatMap(ApiStatus::claims).isPresent();
+        }
         if (type == FindingType.BACKUP_UNREADABLE) {
             return status.missing().isPresent();
         }

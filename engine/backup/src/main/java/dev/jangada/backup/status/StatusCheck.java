@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -107,6 +108,7 @@ final class StatusCheck {
                     RecoveryProbe::failed));
             Future<Optional<MissingObjects>> missing =
                     api.thenCompose(seen -> backups.thenCompose(stored -> compare(seen, stored)));
+            Future<List<String>> claims = api.thenCompose(this::claimsLeftOut);
             ClusterStatus status = status(
                     result(api),
                     result(etcd),
@@ -114,6 +116,7 @@ final class StatusCheck {
                     result(hosts),
                     result(backups),
                     result(missing),
+                    result(claims),
                     result(recovery));
             return whileConnected.apply(
                     status,
@@ -157,6 +160,26 @@ final class StatusCheck {
         });
         Duration limit = REPOSITORY_TIMEOUT.plus(order.limit());
         return time.within(limit, status, () -> Optional.of(BackupStatus.unreadable(late(limit), now)));
+    }
+
+    /** The PVCs that no volume backup is set up for. If their exclusions cannot be read in time, all count. */
+    private CompletableFuture<List<String>> claimsLeftOut(ApiProbe api) {
+        List<String> all = api.status().flatMap(ApiStatus::claims).orElse(Set.of()).stream()
+                .sorted()
+                .toList();
+        Optional<Supplier<List<String>>> wanted =
+                all.isEmpty() ? Optional.empty() : cluster.join().claimsLeftOut();
+        return wanted.map(list -> inTime(
+                        timeLeft(),
+                        () -> {
+                            try {
+                                return list.get();
+                            } catch (Problem unreadable) {
+                                return all;
+                            }
+                        },
+                        _ -> all))
+                .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
 
     /** Looks for what the newest backup has and the cluster has not, if both can be read and are of the same cluster. */
@@ -301,6 +324,7 @@ final class StatusCheck {
             Optional<HostsStatus> hosts,
             Optional<BackupStatus> backups,
             Optional<MissingObjects> missing,
+            List<String> claims,
             RecoveryProbe recovery) {
         var certificates = new ArrayList<Certificate>(api.certificates());
         certificates.addAll(etcd.certificates());
@@ -322,6 +346,7 @@ final class StatusCheck {
         if (order.maxAge().isPresent()) {
             backups.ifPresentOrElse(findings::backups, findings::noRepository);
             api.status().ifPresent(seen -> backups.ifPresent(stored -> findings.sameCluster(seen, stored)));
+            backups.ifPresent(stored -> findings.claims(claims, stored));
         }
         Optional<String> clusterUid = api.status()
                 .flatMap(ApiStatus::clusterUid)

@@ -231,6 +231,31 @@ final class StatusEvaluator {
         }
     }
 
+    /** Reports the PVCs that have no backup because the settings say nothing about volumes. */
+    void claims(List<String> leftOut, BackupStatus backups) {
+        if (backups.unreadable().isPresent()) {
+            return;
+        }
+        // Scheduled runs on another machine count as long as they go on.
+        Optional<VolumeStatus> volumes = backups.volumes()
+                .filter(status -> status.use() != VolumeStatus.Use.OFF
+                        || status.attempted()
+                                .filter(time ->
+                                        !order.isTooOld(time, backups.time().now()))
+                                .isPresent());
+        List<String> names = leftOut.stream()
+                .filter(name ->
+                        volumes.filter(status -> status.accountsFor(name)).isEmpty())
+                .toList();
+        if (!names.isEmpty()) {
+            add(
+                    FindingType.VOLUMES_NOT_SET_UP,
+                    names.size(),
+                    some(names),
+                    order.next().line("jangada", "setup"));
+        }
+    }
+
     static boolean isOtherCluster(ApiStatus api, BackupStatus backups) {
         return api.clusterUid().isPresent()
                 && backups.listed().clusterUid().isPresent()

@@ -133,6 +133,8 @@ enum StatusMessage implements Message {
     DATABASES_NOT_PAUSED,
     DATABASES_UNPROTECTED,
     NO_VOLUME_BACKUP,
+    /** The number, some names, a command. */
+    VOLUMES_NOT_SET_UP,
     VOLUMES_STREAMED,
     VOLUMES_APART,
     MANUAL_VOLUMES_FAILED,

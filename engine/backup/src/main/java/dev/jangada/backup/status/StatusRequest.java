@@ -89,12 +89,14 @@ public record StatusRequest(
      *
      * @param source the cluster, closed afterwards
      * @param names lists the names of all objects of a kind in it
+     * @param claimsLeftOut lists the bound PVCs, as {@code NAMESPACE/NAME}, that nothing excludes; empty if the settings have decided on volume backups
      * @param clientCertificateEnds the expiry of the kubeconfig's client certificate, if it has one
      * @param replacedServer the server in the kubeconfig, if it does not respond and the source is connected to another one
      */
     public record Api(
             ObjectSource source,
             Function<ResourceKind, Set<NamespacedName>> names,
+            Optional<Supplier<List<String>>> claimsLeftOut,
             Optional<Instant> clientCertificateEnds,
             Optional<String> replacedServer) {}
 

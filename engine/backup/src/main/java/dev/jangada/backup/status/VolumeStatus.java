@@ -102,6 +102,13 @@ public record VolumeStatus(
         return use == Use.MANUAL && (failure.isPresent() || !gaps.isEmpty());
     }
 
+    /** Whether a PVC has a backup, or the user has accepted that it has none. */
+    boolean accountsFor(String claim) {
+        return stored.contains(claim)
+                || unprotected.containsKey(claim)
+                || (use == Use.ACCEPTED && gaps.containsKey(claim));
+    }
+
     /** Whether the newest check found damage. */
     public boolean isDamaged() {
         return verification.filter(entry -> !entry.good()).isPresent();

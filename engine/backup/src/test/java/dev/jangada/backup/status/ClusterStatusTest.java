@@ -69,7 +69,11 @@ class ClusterStatusTest {
         LiveSource live =
                 LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"));
         return new StatusRequest.Api(
-                live, kind -> ObjectNames.of(live, kind), live.clientCertificateEnds(), live.replacedServer());
+                live,
+                kind -> ObjectNames.of(live, kind),
+                Optional.empty(),
+                live.clientCertificateEnds(),
+                live.replacedServer());
     }
 
     private static void node(ControlPlane cluster, String name, String ready) throws Exception {

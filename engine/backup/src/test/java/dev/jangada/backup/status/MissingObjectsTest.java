@@ -85,7 +85,8 @@ class MissingObjectsTest {
         return ClusterStatus.of(
                 new StatusRequest(
                         "production",
-                        Optional.of(() -> new StatusRequest.Api(live, names, Optional.empty(), Optional.empty())),
+                        Optional.of(() -> new StatusRequest.Api(
+                                live, names, Optional.empty(), Optional.empty(), Optional.empty())),
                         Optional.empty(),
                         Optional.of(reader -> reader.accept(repository)),
                         Optional.empty(),

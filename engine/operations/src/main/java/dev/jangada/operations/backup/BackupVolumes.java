@@ -39,6 +39,7 @@ import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.restore.LaterWrites;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -223,6 +224,14 @@ public final class BackupVolumes {
                     backup.cluster(),
                     cluster.hints().command("jangada", "backup", "create", "--new-cluster"));
         }
+    }
+
+    /** The bound PVCs that nothing excludes. */
+    public List<String> wanted(LiveSource live) {
+        var api = new VolumeApi(live);
+        return VolumePlanner.wanted(api, options(api)).stream()
+                .map(VolumeName::toString)
+                .toList();
     }
 
     /** A backup of some namespaces has the images of the one before it. */

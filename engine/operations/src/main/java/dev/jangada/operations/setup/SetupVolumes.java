@@ -129,18 +129,18 @@ record SetupVolumes(
             }
             Optional<String> chosen = image;
             if (chosen.isEmpty() && existing.volumes().jobs().isEmpty()) {
+                // No other image on the nodes is adopted, because any user can make a node pull one of the same name.
+                String planned = JobNodes.image(cluster);
+                if (!planned.equals(JobNodes.importedImage(cluster))
+                        || nodes.images().contains(planned)) {
+                    return on(section, survey, cluster, true);
+                }
                 if (Stream.of(
                                 survey.contents(),
                                 survey.plan().dumps(),
                                 survey.plan().gaps())
                         .allMatch(List::isEmpty)) {
                     return off(SetupMessage.NO_PVCS);
-                }
-                // No other image on the nodes is adopted, because any user can make a node pull one of the same name.
-                String planned = JobNodes.image(cluster);
-                if (!planned.equals(JobNodes.importedImage(cluster))
-                        || nodes.images().contains(planned)) {
-                    return on(section, survey, cluster, true);
                 }
                 chosen = dialog.image(cluster.version());
                 if (chosen.isEmpty()) {

@@ -23,6 +23,7 @@ import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
+import dev.jangada.operations.backup.BackupVolumes;
 import dev.jangada.operations.movestate.Moves;
 import dev.jangada.operations.procedure.ProcedureFinder;
 import dev.jangada.problem.ExitCode;
@@ -239,7 +240,13 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
         }
         LiveSource live = cluster.api().openAny(hosts, StatusRequest.scaled(API_RETRY_TIMEOUT, timeout));
         return new StatusRequest.Api(
-                live, kind -> ObjectNames.of(live, kind), live.clientCertificateEnds(), live.replacedServer());
+                live,
+                kind -> ObjectNames.of(live, kind),
+                cluster.settings().volumes().isUndecided()
+                        ? Optional.of(() -> new BackupVolumes(cluster).wanted(live))
+                        : Optional.empty(),
+                live.clientCertificateEnds(),
+                live.replacedServer());
     }
 
     /** The hosts to ask; empty if there are none. A mistake in an inventory that the settings name hides nothing else. */

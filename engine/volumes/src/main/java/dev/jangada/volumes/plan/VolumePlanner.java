@@ -37,7 +37,6 @@ import java.util.TreeMap;
 /** Decides how each PVC is backed up. Only reads: one list for each kind, however many volumes there are. */
 public final class VolumePlanner {
 
-    private final NodeHosts hosts;
     private final VolumeOptions options;
     private final Workloads workloads;
     private final ClaimSelector selector;
@@ -57,8 +56,7 @@ public final class VolumePlanner {
     private final List<Missing> gaps = new ArrayList<>();
     private final List<Missing> notCovered = new ArrayList<>();
 
-    private VolumePlanner(VolumeApi api, NodeHosts hosts, VolumeOptions options) {
-        this.hosts = hosts;
+    private VolumePlanner(VolumeApi api, VolumeOptions options) {
         this.options = options;
         read(api.live());
         this.workloads = new Workloads(api, options.backup(), claims.navigableKeySet());
@@ -72,15 +70,34 @@ public final class VolumePlanner {
      * @throws Problem if a kind cannot be listed
      */
     public static VolumePlan plan(VolumeApi api, NodeHosts hosts, VolumeOptions options) {
-        var planner = new VolumePlanner(api, hosts, options);
+        var planner = new VolumePlanner(api, options);
 
-        planner.claims.forEach(planner::planClaim);
+        planner.claims.forEach((name, claim) -> planner.planClaim(name, claim, hosts));
         VolumePlan dumps = DumpPlanner.plan(planner.workloads, options, planner.selector, planner.included);
         for (VolumePlan part : List.of(dumps, InlineVolumes.plan(planner.workloads, planner.selector))) {
             planner.gaps.addAll(part.gaps());
             planner.notCovered.addAll(part.notCovered());
         }
         return new VolumePlan(planner.copies, dumps.dumps(), sorted(planner.gaps), sorted(planner.notCovered));
+    }
+
+    /**
+     * The bound PVCs that nothing excludes, whether or not they could be read.
+     *
+     * @throws Problem if a kind cannot be listed
+     */
+    public static List<VolumeName> wanted(VolumeApi api, VolumeOptions options) {
+        var planner = new VolumePlanner(api, options);
+        return planner.claims.values().stream()
+                .filter(claim -> claim.tree().at("/status/phase").asText().equals("Bound")
+                        && planner.exclusion(claim).isEmpty())
+                .map(VolumeName::of)
+                .toList();
+    }
+
+    private Optional<LocalizedMessage> exclusion(KubeObject claim) {
+        KubeObject volume = volumes.get(claim.tree().at("/spec/volumeName").asText(""));
+        return selector.exclusion(claim, volume == null ? MissingNode.getInstance() : volume.tree());
     }
 
     private static List<Missing> sorted(List<Missing> list) {
@@ -104,7 +121,7 @@ public final class VolumePlanner {
         });
     }
 
-    private void planClaim(VolumeName name, KubeObject claim) {
+    private void planClaim(VolumeName name, KubeObject claim, NodeHosts hosts) {
         JsonNode tree = claim.tree();
         String volumeName = tree.at("/spec/volumeName").asText("");
         Optional<KubeObject> volume = Optional.ofNullable(volumes.get(volumeName));
@@ -112,8 +129,7 @@ public final class VolumePlanner {
         String phase = tree.at("/status/phase").asText("");
         included.add(name);
         try {
-            Optional<LocalizedMessage> exclusion = selector.exclusion(
-                    claim, volume.<JsonNode>map(KubeObject::tree).orElse(MissingNode.getInstance()));
+            Optional<LocalizedMessage> exclusion = exclusion(claim);
             if (exclusion.isPresent()) {
                 included.remove(name);
                 notCovered.add(new Missing(name, Remark.of(exclusion.get())));
@@ -125,14 +141,14 @@ public final class VolumePlanner {
                 requireNotBeingRestored(claim);
                 KubeObject bound = volume.filter(_ -> phase.equals("Bound"))
                         .orElseThrow(() -> new Problem(ExitCode.FAILED, PlanMessage.CLAIM_LOST, volumeName));
-                copies.add(copy(claim, bound, pods));
+                copies.add(copy(claim, bound, pods, hosts));
             }
         } catch (Problem problem) {
             gaps.add(new Missing(name, Remark.of(problem)));
         }
     }
 
-    private Copy copy(KubeObject claim, KubeObject volume, List<KubeObject> pods) {
+    private Copy copy(KubeObject claim, KubeObject volume, List<KubeObject> pods, NodeHosts hosts) {
         JsonNode claimTree = claim.tree();
         JsonNode volumeTree = volume.tree();
         List<ObjectNode> podTrees = pods.stream().map(KubeObject::tree).toList();
@@ -159,11 +175,11 @@ public final class VolumePlanner {
         if (snapshotClass.isEmpty()) {
             requireUnusedIfBlock(source, podTrees);
             node = source.nodePath().isPresent()
-                    ? Optional.of(nodeWithPath(claimTree, volumeTree, podTrees, warnings))
-                    : nodeWithMount(claimTree, podTrees);
+                    ? Optional.of(nodeWithPath(hosts, claimTree, volumeTree, podTrees, warnings))
+                    : nodeWithMount(hosts, claimTree, podTrees);
         }
         if (node.isEmpty()) {
-            requireNodeForHelper(volumeTree);
+            requireNodeForHelper(hosts, volumeTree);
         }
         BackupHooks.Plan hooks = BackupHooks.plan(pods, options.hooks());
         List<String> excludedPaths = source.isBlock()
@@ -212,7 +228,7 @@ public final class VolumePlanner {
     }
 
     private String nodeWithPath(
-            JsonNode claim, JsonNode volume, List<ObjectNode> pods, List<LocalizedMessage> warnings) {
+            NodeHosts hosts, JsonNode claim, JsonNode volume, List<ObjectNode> pods, List<LocalizedMessage> warnings) {
         options.system()
                 .check(
                         VolumeApi.name(volume),
@@ -226,7 +242,7 @@ public final class VolumePlanner {
     }
 
     /** The node on which a Pod has mounted the volume; empty if a helper Pod has to mount it. */
-    private Optional<String> nodeWithMount(JsonNode claim, List<ObjectNode> pods) {
+    private static Optional<String> nodeWithMount(NodeHosts hosts, JsonNode claim, List<ObjectNode> pods) {
         List<String> nodes =
                 pods.stream().map(Pods::node).filter(node -> !node.isEmpty()).toList();
         Optional<String> usable = nodes.stream().filter(hosts::isUsable).findFirst();
@@ -237,7 +253,7 @@ public final class VolumePlanner {
         return Optional.of(nodes.getFirst());
     }
 
-    private void requireNodeForHelper(JsonNode volume) {
+    private static void requireNodeForHelper(NodeHosts hosts, JsonNode volume) {
         List<String> nodes = hosts.canMount(volume);
         if (nodes.isEmpty()) {
             throw new Problem(ExitCode.FAILED, MountMessage.NODE_GONE, VolumeApi.name(volume));
