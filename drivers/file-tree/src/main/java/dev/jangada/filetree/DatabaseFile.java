@@ -13,6 +13,11 @@ public record DatabaseFile(DatabaseKind kind, String path, boolean isExcluded) {
         this(kind, path, false);
     }
 
+    /** Whether it is the file from which PostgreSQL resets an unlogged table after a crash. */
+    public boolean isOfUnloggedTable() {
+        return kind == DatabaseKind.POSTGRESQL && path.matches("(.*/)?(base|PG_[0-9_]+)/[0-9]+/[0-9]+_init");
+    }
+
     /** The path of an SQLite database without the suffix of its journal; for other kinds, their directory with a final slash. */
     public String prefix() {
         return kind == DatabaseKind.SQLITE

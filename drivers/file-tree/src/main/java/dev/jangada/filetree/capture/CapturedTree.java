@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * @param mounts other file systems in the directory that are not excluded; their content is missing from the tree
  * @param unreadable files and directories whose content is missing from the tree because it could not be read
  * @param tooLong those of them whose path exceeds {@code PATH_MAX}
- * @param databaseFiles the first few entries that indicate a database, and at least one for each kind
+ * @param databaseFiles the first few entries that indicate a database, and at least one for each kind, for an excluded part and for unlogged tables
  * @param youngBytes the size of the files that have not {@linkplain Transfer#settleTime settled}; an empty one counts as one byte
  */
 public record CapturedTree(

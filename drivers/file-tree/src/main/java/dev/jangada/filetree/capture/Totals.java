@@ -55,6 +55,13 @@ final class Totals {
                             || databaseFiles.stream().noneMatch(file -> file.kind() == kind))
                     .ifPresent(kind -> databaseFiles.add(
                             new DatabaseFile(kind, entry.path().toString())));
+            if (entry.node().name().endsWith("_init")
+                    && databaseFiles.stream().noneMatch(DatabaseFile::isOfUnloggedTable)) {
+                Optional.of(new DatabaseFile(
+                                DatabaseKind.POSTGRESQL, entry.path().toString()))
+                        .filter(DatabaseFile::isOfUnloggedTable)
+                        .ifPresent(databaseFiles::add);
+            }
         }
     }
 

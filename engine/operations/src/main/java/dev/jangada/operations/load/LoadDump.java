@@ -1,6 +1,5 @@
 package dev.jangada.operations.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.kube.cluster.LiveSource;
@@ -13,7 +12,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
-import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
@@ -108,15 +106,7 @@ public final class LoadDump implements AutoCloseable {
         ObjectNode pod = pods.stream()
                 .min(Comparator.comparing(found -> !VolumeApi.name(found).equals(wanted)))
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, LoadMessage.LOAD_NO_POD, namespace, wanted));
-        JsonNode chosen = pod.at("/spec/containers")
-                .valueStream()
-                .min(Comparator.comparing((JsonNode each) -> Database.ofImage(Pods.imageName(each))
-                                .filter(found ->
-                                        found.kind() == loadable.server().kind())
-                                .isEmpty())
-                        .thenComparing(each -> !each.path("name").asText().equals(dump.container())))
-                .orElseThrow();
-        return new Container(namespace, VolumeApi.name(pod), chosen.path("name").asText());
+        return loadable.containerIn(pod);
     }
 
     public VolumeBackup backup() {

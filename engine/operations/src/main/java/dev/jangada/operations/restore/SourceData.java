@@ -243,6 +243,13 @@ final class SourceData implements VolumeBackups {
                 .toList();
     }
 
+    private static RestoreMessage about(VolumeBackup dump, DumpCommands.LoadCommand command) {
+        if (dump.summary().isOfUnloggedTables()) {
+            return RestoreMessage.DATA_UNLOGGED_TABLES;
+        }
+        return command.loads() ? RestoreMessage.DATA_DUMP : RestoreMessage.DATA_DUMP_WITHOUT_CLIENT;
+    }
+
     private List<Reason> dumpCommands(VolumeBackup backup, String source, String namespace) {
         return new DumpCommands(
                         cluster.hints(),
@@ -250,10 +257,8 @@ final class SourceData implements VolumeBackups {
                         source,
                         target.provenance().context())
                 .of(backup, namespace).stream()
-                        .map(command -> Reason.of(
-                                command.loads() ? RestoreMessage.DATA_DUMP : RestoreMessage.DATA_DUMP_WITHOUT_CLIENT,
-                                backup.name().toString(),
-                                command.text()))
+                        .map(command ->
+                                Reason.of(about(backup, command), backup.name().toString(), command.text()))
                         .toList();
     }
 }

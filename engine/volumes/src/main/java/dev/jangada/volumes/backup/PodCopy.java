@@ -1,6 +1,8 @@
 package dev.jangada.volumes.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.filetree.DatabaseFile;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.remote.GroupPause;
 import dev.jangada.kube.cluster.exec.Container;
@@ -170,6 +172,7 @@ final class PodCopy implements AutoCloseable {
         }
         pauseIfNeeded();
         useOwnMethods();
+        copies.stream().filter(this::losesUnloggedTables).findFirst().ifPresent(this::dumpUnloggedTables);
         Map<VolumeCopy, Verdict> verdicts = copies.stream().collect(Collectors.toMap(copy -> copy, this::verdict));
         forEach(copy ->
                 store(copy, Objects.requireNonNull(verdicts.get(copy)), instant.filter(_ -> !startsOver), isIdle));
@@ -334,9 +337,11 @@ final class PodCopy implements AutoCloseable {
                     && verdict.risk() != Verdict.Risk.REWRITTEN_FILES
                     && verdict.risk() != Verdict.Risk.PARTLY_EXCLUDED) {
                 try {
-                    useFirst(servers(copy).stream()
-                                    .filter(server -> tried.add(server.container()))
-                                    .toList())
+                    useFirst(
+                                    servers(copy).stream()
+                                            .filter(server -> tried.add(server.container()))
+                                            .toList(),
+                                    this::useMethod)
                             .forEach(copy::warn);
                 } catch (Problem problem) {
                     copy.warn(unlessInterrupted(problem).localized());
@@ -346,11 +351,11 @@ final class PodCopy implements AutoCloseable {
     }
 
     /** An image can have any name, so a sidecar may be tried first. Returns the failures if the method works in none. */
-    private List<LocalizedMessage> useFirst(List<DatabaseContainer> servers) {
+    private List<LocalizedMessage> useFirst(List<DatabaseContainer> servers, Consumer<DatabaseContainer> method) {
         var failures = new ArrayList<LocalizedMessage>();
         for (DatabaseContainer server : servers) {
             try {
-                useMethod(server);
+                method.accept(server);
                 return List.of();
             } catch (Problem problem) {
                 LocalizedMessage why = unlessInterrupted(problem).localized();
@@ -368,9 +373,15 @@ final class PodCopy implements AutoCloseable {
 
     /** The containers that may run the database of a volume, if Jangada has a method for it. */
     private List<DatabaseContainer> servers(VolumeCopy copy) {
+        return facts(copy).database().orElse(null) instanceof DatabaseServer database
+                ? servers(copy, database)
+                : List.of();
+    }
+
+    private static List<DatabaseContainer> servers(VolumeCopy copy, DatabaseServer database) {
         KubeObject claim = copy.planned().claim();
         List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
-        if (writers.size() != 1 || !(facts(copy).database().orElse(null) instanceof DatabaseServer database)) {
+        if (writers.size() != 1) {
             return List.of();
         }
         KubeObject pod = KubeObject.of(writers.getFirst());
@@ -401,10 +412,7 @@ final class PodCopy implements AutoCloseable {
 
     private void dump(DumpedServer database, DatabaseContainer server) {
         var name = new VolumeName(server.pod().namespace(), server.dumpName());
-        // The user's own command may have this name, and its failure must stay visible.
-        if (!stored.containsKey(name)
-                && !gaps.containsKey(name)
-                && !(run.options().hooks() && DatabaseDump.isIn(server.pod()))) {
+        if (isFree(name) && !(run.options().hooks() && DatabaseDump.isIn(server.pod()))) {
             stored.put(
                     name,
                     new DumpCopy(run, name, database.dumpFileName(), Optional.of(database.product()))
@@ -414,6 +422,60 @@ final class PodCopy implements AutoCloseable {
                     .filter(copy -> facts(copy).database().equals(Optional.of(database)) && hasOnly(copy, database))
                     .filter(copy -> server.mayWrite(copy.planned().claim().name()))
                     .forEach(copy -> dumped.add(copy.planned().name()));
+        }
+    }
+
+    /** The user's own command may have the name of a dump, and its failure must stay visible. */
+    private boolean isFree(VolumeName dump) {
+        return !stored.containsKey(dump) && !gaps.containsKey(dump);
+    }
+
+    /** A server that was shut down keeps them, and a standby does not have their rows. */
+    private boolean losesUnloggedTables(VolumeCopy copy) {
+        List<DatabaseFile> files = facts(copy).databaseFiles();
+        return files.stream().anyMatch(DatabaseFile::isOfUnloggedTable)
+                && member.role() != Member.Role.STANDBY
+                && copy.start().users().stream().anyMatch(Pods::isRunning)
+                && !facts(copy).acceptsLive()
+                && files.stream()
+                        .anyMatch(file -> file.kind() == DatabaseKind.POSTGRESQL
+                                && new Postgresql()
+                                        .filesOfRunningServer().stream()
+                                                .anyMatch(name -> copy.has(file.prefix() + name))
+                                && !copy.has(file.prefix() + "standby.signal")
+                                && !copy.has(file.prefix() + "recovery.conf"));
+    }
+
+    /** The files protect all other tables, so a failure is a gap of the dump. */
+    private void dumpUnloggedTables(VolumeCopy copy) {
+        var postgres = new Postgresql();
+        List<DatabaseContainer> servers;
+        try {
+            servers = run.options().databaseCommands() ? servers(copy, postgres) : List.of();
+        } catch (Problem problem) {
+            copy.warn(unlessInterrupted(problem).localized());
+            servers = List.of();
+        }
+        if (servers.isEmpty()) {
+            copy.warn(LocalizedMessage.of(DatabaseMessage.UNLOGGED_TABLES_SKIPPED));
+            return;
+        }
+        KubeObject claim = copy.planned().claim();
+        var name = new VolumeName(claim.namespace(), servers.getFirst().dumpName());
+        if (isFree(name)) {
+            var dump = new DumpCopy(run, name, "unlogged.sql", Optional.of(postgres.product()));
+            useFirst(
+                            servers,
+                            server -> stored.put(
+                                    name,
+                                    dump.store(() -> postgres.dumpUnloggedTables(
+                                                    PodExec.of(run.api().live()), server.container()))
+                                            .stored()))
+                    .stream()
+                    .findFirst()
+                    .map(why -> LocalizedMessage.of(
+                            DatabaseMessage.UNLOGGED_TABLES_NOT_DUMPED, why, LiveCopies.acceptCommand(claim)))
+                    .ifPresent(why -> gaps.put(name, new Missing(name, Remark.of(why))));
         }
     }
 

@@ -43,6 +43,7 @@ import dev.jangada.volumes.store.VolumeWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -556,7 +557,10 @@ final class VolumeCopy implements AutoCloseable {
                 Optional.of(planned.claim()),
                 Optional.of(planned.volume()),
                 path.host().node(),
-                start.users().stream().findFirst().map(KubeObject::of).map(PodConstraints::of),
+                start.users().stream()
+                        .min(Comparator.comparing(pod -> !Pods.mayWrite(pod, VolumeApi.name(claim))))
+                        .map(KubeObject::of)
+                        .map(PodConstraints::of),
                 tree.changed().count(),
                 tree.fingerprint(),
                 List.of(),

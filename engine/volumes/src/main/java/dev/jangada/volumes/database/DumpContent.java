@@ -103,7 +103,8 @@ final class DumpContent {
         if (!others.isEmpty()) {
             warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_PRINTED_ERRORS, pod, others));
         }
-        if (bytes * 2 < previousBytes.orElse(0)) {
+        if (bytes * 2 < previousBytes.orElse(0)
+                && !Postgresql.isOfUnloggedTables(head.toString(StandardCharsets.ISO_8859_1))) {
             warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));
         }
         return warnings;

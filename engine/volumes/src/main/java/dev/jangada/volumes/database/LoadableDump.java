@@ -1,5 +1,6 @@
 package dev.jangada.volumes.database;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Background;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
@@ -10,17 +11,22 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 
-/** A stored dump that Jangada can load, because it has all databases of a server. */
+/** A stored dump that Jangada can load, because it has all databases of a server, or all unlogged tables of PostgreSQL. */
 public final class LoadableDump {
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
 
@@ -29,9 +35,15 @@ public final class LoadableDump {
 
     private final DumpFile file;
     private final DatabaseServer server;
+    /** The name of the container that it is from. */
+    private final String origin;
+
+    private final boolean isOfUnloggedTables;
     private List<DumpPart> parts = List.of();
 
-    private LoadableDump(DumpFile file, DatabaseServer server) {
+    private LoadableDump(DumpFile file, DatabaseServer server, String origin, boolean isOfUnloggedTables) {
+        this.origin = origin;
+        this.isOfUnloggedTables = isOfUnloggedTables;
         this.file = file;
         this.server = server;
     }
@@ -44,14 +56,15 @@ public final class LoadableDump {
      */
     public static Optional<LoadableDump> of(VolumeStore store, VolumeBackup backup) {
         StoredTree files = store.content(backup).files();
-        String path = store.record(backup).dumps().getFirst().file();
-        var file = new DumpFile(backup.name().toString(), () -> files.read(path));
+        StoredDump stored = store.record(backup).dumps().getFirst();
+        var file = new DumpFile(backup.name().toString(), () -> files.read(stored.file()));
         try {
             String head = file.head();
             return DatabaseServer.all()
                     .filter(server -> server.canLoad(head))
                     .findFirst()
-                    .map(server -> new LoadableDump(file, server));
+                    .map(server ->
+                            new LoadableDump(file, server, stored.container(), Postgresql.isOfUnloggedTables(head)));
         } catch (IOException e) {
             throw file.unreadable(e);
         }
@@ -59,6 +72,21 @@ public final class LoadableDump {
 
     public DatabaseServer server() {
         return server;
+    }
+
+    /** The container of a Pod that most likely runs its server. */
+    public Container containerIn(JsonNode pod) {
+        JsonNode chosen = pod.at("/spec/containers")
+                .valueStream()
+                .min(Comparator.comparing((JsonNode each) -> Database.ofImage(Pods.imageName(each))
+                                .filter(found -> found.kind() == server.kind())
+                                .isEmpty())
+                        .thenComparing(each -> !each.path("name").asText().equals(origin)))
+                .orElseThrow();
+        return new Container(
+                pod.at("/metadata/namespace").asText(),
+                VolumeApi.name(pod),
+                chosen.path("name").asText());
     }
 
     /**
@@ -87,10 +115,26 @@ public final class LoadableDump {
      * @throws Problem if it lacks the client or a login, or if other clients are in the way
      */
     public void check(PodExec exec, Container container) {
-        ExecResult result = exec.run(container, server.script().command("check"), CHECK_TIMEOUT);
+        ExecResult result = ask(exec, container);
         if (!result.succeeded()) {
             throw refused(container, result);
         }
+    }
+
+    /** Whether the server is starting, or has yet to become the primary. */
+    public boolean mustWait(PodExec exec, Container container) {
+        return Refusal.of(ask(exec, container))
+                .filter(
+                        Set.of(Refusal.SERVER_NOT_ANSWERING, Refusal.SERVER_RECOVERING, Refusal.SERVER_READ_ONLY)
+                                ::contains)
+                .isPresent();
+    }
+
+    private ExecResult ask(PodExec exec, Container container) {
+        return exec.run(
+                container,
+                server.script().command("check", isOfUnloggedTables ? Postgresql.UNLOGGED : ""),
+                CHECK_TIMEOUT);
     }
 
     private static Problem refused(Container container, ExecResult result) {

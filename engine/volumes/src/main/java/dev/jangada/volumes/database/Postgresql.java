@@ -2,6 +2,9 @@ package dev.jangada.volumes.database;
 
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,6 +20,9 @@ public record Postgresql() implements DatabaseServer {
     public static final String STANDBY_FILES = "standby[.]signal|recovery[.]conf";
 
     private static final String CONTROL_FILE = "global/pg_control";
+
+    /** The action of the script that dumps the unlogged tables, and the argument of {@code check} for such a dump. */
+    static final String UNLOGGED = "unlogged";
 
     @Override
     public DatabaseKind kind() {
@@ -65,7 +71,20 @@ public record Postgresql() implements DatabaseServer {
 
     @Override
     public boolean canLoad(String head) {
-        return head.startsWith("--\n-- PostgreSQL database cluster dump");
+        return head.startsWith("--\n-- PostgreSQL database cluster dump") || isOfUnloggedTables(head);
+    }
+
+    static boolean isOfUnloggedTables(String head) {
+        return head.startsWith("--\n-- PostgreSQL unlogged tables\n");
+    }
+
+    /**
+     * Starts a dump of the unlogged tables, which the server empties when it starts on a copy of its files.
+     *
+     * @throws Problem if it cannot be started
+     */
+    public DumpStream dumpUnloggedTables(PodExec exec, Container container) {
+        return DumpStream.start(exec, container, script().command(UNLOGGED), Refusal::reason);
     }
 
     @Override

@@ -116,9 +116,10 @@ public record StoredWorkload(String name, JsonNode pod, Map<String, VolumeBackup
                 .forEach(claim -> stored.apply(claim)
                         .filter(VolumeBackup::hasFiles)
                         .ifPresent(backup -> files.put(claim, backup)));
-        Optional<VolumeBackup> dump = stored.apply(WorkloadName.ofPod(VolumeApi.name(pod)))
-                .or(() -> stored.apply(controller))
-                .filter(backup -> backup.dumps() > 0);
+        Optional<VolumeBackup> dump = Stream.of(WorkloadName.ofPod(VolumeApi.name(pod)), controller)
+                .flatMap(name -> stored.apply(name).stream())
+                .filter(backup -> backup.dumps() > 0 && !backup.summary().isOfUnloggedTables())
+                .findFirst();
         return files.isEmpty() && dump.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredWorkload(namespace + "/" + controller, pod, files, dump));

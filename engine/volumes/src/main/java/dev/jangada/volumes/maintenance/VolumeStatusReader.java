@@ -150,7 +150,8 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                     name,
                     volume.warnings().stream()
                             .filter(warning -> warning.code().equals(PauseMessage.NOT_PAUSED.code())
-                                    || warning.code().equals(DatabaseMessage.DATABASE_MISPLACED.code()))
+                                    || warning.code().equals(DatabaseMessage.DATABASE_MISPLACED.code())
+                                    || warning.code().equals(DatabaseMessage.DATABASE_PARTLY_EXCLUDED.code()))
                             .findFirst()
                             .map(Remark::localized));
         }

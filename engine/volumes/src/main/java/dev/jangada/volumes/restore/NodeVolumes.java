@@ -176,6 +176,11 @@ public final class NodeVolumes implements VolumeAccess {
     }
 
     @Override
+    public List<LocalizedMessage> loadDumps(Map<ObjectKey, StoredData> restored) {
+        return new UnloggedTables(cluster, storage.store(), storage.catalog()).load(restored);
+    }
+
+    @Override
     public List<LocalizedMessage> runHooks(String namespace, Set<String> pvcs) {
         if (!allowsHooks) {
             return List.of();

@@ -54,10 +54,11 @@ public record VolumeBackup(
         return summary.method().readsPvc();
     }
 
-    /** Whether it is a built-in dump that was made because the files of a database were not consistent. */
+    /** Whether it is a built-in dump that was made because the files of a database were not consistent, or lack its unlogged tables. */
     public boolean makesUpFor(VolumeBackup files) {
         return summary.isBuiltInDump()
-                && files.summary.consistency() == Consistency.LIVE
+                && files.hasFiles()
+                && (files.summary.consistency() == Consistency.LIVE || summary.isOfUnloggedTables())
                 && origin.equals(files.origin)
                 && name().namespace().equals(files.name().namespace())
                 && summary.database().equals(files.summary.database());

@@ -190,8 +190,9 @@ final class VolumeJudge {
     }
 
     private boolean isCache(VolumeBackup volume) {
-        // Images come and go with their workloads.
+        // Images come and go with their workloads, and unlogged tables hold queues and sessions.
         return volume.name().equals(VolumeName.IMAGES)
+                || volume.summary().isOfUnloggedTables()
                 || (volume.hasFiles()
                         && (CACHE_NAME.matcher(volume.name().name()).matches()
                                 || volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.store;
 
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,9 +61,14 @@ public record VolumeSummary(
                 Membership.NONE);
     }
 
-    /** Whether it is a dump that no annotation asked for. Those are made only on days when a pause does not fit. */
+    /** Whether it is a dump that no annotation asked for. Those are made only on days when the files are not enough. */
     public boolean isBuiltInDump() {
         return method == VolumeMethod.DUMP && database.isPresent();
+    }
+
+    /** Whether it is the dump of PostgreSQL's unlogged tables, which completes a consistent copy of its files. */
+    public boolean isOfUnloggedTables() {
+        return isBuiltInDump() && database.equals(Optional.of(DatabaseKind.POSTGRESQL.title()));
     }
 
     /** Whether two copies of one run and group show the same instant. */

@@ -52,6 +52,29 @@ DO $jangada$ BEGIN EXECUTE format($$ALTER ROLE CURRENT_USER PASSWORD %L$$, nulli
     }' | psql -X -w -q -d postgres --set=ON_ERROR_STOP=1 >/dev/null
 }
 
+# Prints a script that puts the rows of the unlogged tables back, and the values of such sequences. Extensions fill their own tables.
+dump_unlogged() {
+    databases=$(ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn') || return
+    printf '%s\n' -- '-- PostgreSQL unlogged tables' --
+    printf '%s\n' "$databases" | while IFS= read -r PGDATABASE; do
+        export PGDATABASE PGCLIENTENCODING=UTF8
+        psql -X -w -qAt --set=ON_ERROR_STOP=1 <<'END' || exit
+SET search_path = ''; SET datestyle = ISO; SET intervalstyle = postgres; SET extra_float_digits = 3; SET statement_timeout = 0;
+BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
+SELECT format(E'\\connect -reuse-previous=on "dbname=''%s''"', replace(regexp_replace(current_database(), E'[\\\\'']', E'\\\\\\&', 'g'), '"', '""')) ||
+    E'\nSET client_encoding = UTF8; SET search_path = ''''; SET statement_timeout = 0; SET synchronous_commit = local;' ||
+    E'\nSET session_replication_role = replica; BEGIN READ WRITE;';
+SELECT CASE relkind WHEN 'S' THEN format('SELECT format(%L, %L, last_value, is_called) FROM %s', 'SELECT setval(%L, %s, %L);', name, name)
+        ELSE format('SELECT %L', format('DELETE FROM ONLY %s; COPY %1$s FROM stdin;', name)) END,
+    CASE relkind WHEN 'r' THEN format('COPY %s TO stdout', name) END,
+    CASE relkind WHEN 'r' THEN format('SELECT %L', E'\\.') END
+    FROM (SELECT oid, oid::regclass AS name, relkind FROM pg_class WHERE relpersistence = 'u' AND relkind IN ('r', 'S')) AS found
+    WHERE oid NOT IN (SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e') ORDER BY oid \gexec
+SELECT 'COMMIT;';
+END
+    done
+}
+
 # Prints the rows of each table of each database. A scan of the table itself also reads its pages. A standby cannot read unlogged tables.
 count_postgres() {
   databases=$(ask_postgres 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate') || return
@@ -73,9 +96,15 @@ case $1 in
     for directory in . pg_wal pg_tblspc/*; do (cd "$directory" 2>/dev/null && pwd -P); done
     cd pg_wal && exec psql -X -w -qAt -d postgres --set=ON_ERROR_STOP=1
     ;;
-  check)
+  unlogged)
+    log_in_to_postgres
+    dump_unlogged
+    ;;
+check)
     log_in_to_postgres
     [ "$(ask_postgres 'SELECT pg_is_in_recovery()')" = f ] || refuse "$SERVER_READ_ONLY" ''
+    # Such a dump drops no database, and loads in one transaction.
+    [ "${2-}" != unlogged ] || exit 0
     clients=$(ask_postgres "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()")
     [ "$clients" = 0 ] || refuse "$CLIENTS_CONNECTED" "$clients"
     others=$(ask_postgres "SELECT string_agg(name, ', ') FROM (SELECT 'subscription ' || subname FROM pg_subscription UNION ALL SELECT 'prepared transaction ' || gid

@@ -16,6 +16,8 @@ public enum DataStep implements Coded {
     WRITTEN("written"),
     /** The restore has stopped, because a Pod would get backed-up and surviving volumes. The value names the surviving PVCs. */
     MIXED("mixed"),
+    /** The dumps that complete the files are loaded, if there are any and the workloads run. */
+    DUMPS_LOADED("dumps-loaded"),
     /** The post-restore hooks have run. */
     HOOKS_RUN("hooks-run");
 

@@ -144,6 +144,8 @@ public enum RestoreMessage implements Message, Coded {
     MOUNTS_INCOMPLETE_DATA("mounts-incomplete-data"),
     DATA_NOT_SAVED("data-not-saved"),
     DATA_HOOK_FAILED("data-hook-failed"),
+    DATA_DUMP_FAILED("data-dump-failed"),
+    DATA_UNLOGGED_TABLES("data-unlogged-tables"),
     DATA_VOLUME_GONE("data-volume-gone"),
     AWAITING_CLASS("awaiting-class"),
     AWAITING_OLD_VOLUMES("awaiting-old-volumes"),

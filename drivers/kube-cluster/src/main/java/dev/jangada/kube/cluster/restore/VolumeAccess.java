@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.LocalizedMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Reads and writes the files in the target's volumes, for the applier of a restore. Must be safe for use by several threads. */
@@ -35,6 +37,15 @@ public interface VolumeAccess {
 
     /** How many volumes can be written at the same time. */
     HostWorkers.Limits parallelism();
+
+    /**
+     * Loads the dumps that complete the files of restored PVCs, into the servers that start on them.
+     *
+     * @return the failures
+     */
+    default List<LocalizedMessage> loadDumps(Map<ObjectKey, StoredData> restored) {
+        return List.of();
+    }
 
     /**
      * Runs the post-restore hooks of the Pods that use some PVCs of a namespace, if there are any and they are allowed.

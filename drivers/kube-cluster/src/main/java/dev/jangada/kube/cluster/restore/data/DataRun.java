@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.DataStep;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.JournalWriter;
 import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreListener;
@@ -28,11 +29,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the work on volume data shares in one run of a restore: helper Pods, the journal and the progress. Thread-safe. */
 public final class DataRun {
@@ -214,35 +218,64 @@ public final class DataRun {
                         expectedBytes.addAndGet(total - expected.getAndSet(total))));
     }
 
-    /** Runs the post-restore hooks for the PVCs of a plan that have their whole data now, unless an earlier run has done so. */
+    /** Loads the dumps and runs the post-restore hooks of the PVCs that have their whole data now, unless an earlier run has done so. */
     public void runHooks(Plan plan) {
+        finish(
+                plan,
+                DataStep.DUMPS_LOADED,
+                RestoreMessage.DATA_DUMP_FAILED,
+                (_, pvcs) -> access.orElseThrow().loadDumps(pvcs));
+        finish(
+                plan,
+                DataStep.HOOKS_RUN,
+                RestoreMessage.DATA_HOOK_FAILED,
+                (namespace, pvcs) -> access.orElseThrow()
+                        .runHooks(
+                                namespace,
+                                pvcs.keySet().stream().map(ObjectKey::name).collect(Collectors.toSet())));
+    }
+
+    /** @param work gets a namespace and the files of its PVCs, and returns its failures */
+    private void finish(
+            Plan plan,
+            DataStep step,
+            RestoreMessage message,
+            BiFunction<String, Map<ObjectKey, StoredData>, List<LocalizedMessage>> work) {
         RestoreProgress progress = journal.progress();
-        var byNamespace = new TreeMap<String, TreeMap<String, Integer>>();
+        var byNamespace = new TreeMap<String, TreeMap<Integer, PlanEntry>>();
         plan.entries((entry, number) -> {
             if (entry.writesData()
+                    && entry.data().orElseThrow().files().isPresent()
                     && entry.data().orElseThrow().paths().isEmpty()
                     && !entry.has(PlannedData.Use.RESERVE)
                     && !entry.has(PlannedData.Use.PREPARE)
                     && progress.isDone(number)
-                    && progress.dataStep(number, DataStep.KEPT).isEmpty()
-                    && progress.dataStep(number, DataStep.HOOKS_RUN).isEmpty()) {
+                    && Stream.of(DataStep.KEPT, DataStep.HOOKS_RUN, step)
+                            .allMatch(each -> progress.dataStep(number, each).isEmpty())) {
                 byNamespace
                         .computeIfAbsent(entry.namespace(), _ -> new TreeMap<>())
-                        .put(entry.name(), number);
+                        .put(number, entry);
             }
         });
-        byNamespace.forEach((namespace, pvcs) -> {
-            List<LocalizedMessage> failed = access.orElseThrow().runHooks(namespace, pvcs.keySet());
+        byNamespace.forEach((namespace, entries) -> {
+            List<LocalizedMessage> failed = work.apply(
+                    namespace,
+                    entries.values().stream()
+                            .collect(Collectors.toMap(
+                                    PlanEntry::target,
+                                    entry -> entry.data()
+                                            .flatMap(PlannedData::files)
+                                            .orElseThrow())));
             Optional<Reason> failure = failed.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Reason.quoting(
-                            RestoreMessage.DATA_HOOK_FAILED,
+                            message,
                             locale -> List.of(
                                     failed.stream().map(why -> why.in(locale)).collect(Collectors.joining(" ")))));
-            pvcs.values()
+            entries.keySet()
                     .forEach(number -> failure.ifPresentOrElse(
                             reason -> journal.writeResult(EntryResult.failed(number, reason)),
-                            () -> journal.writeDataStep(number, DataStep.HOOKS_RUN, TextNode.valueOf(""))));
+                            () -> journal.writeDataStep(number, step, TextNode.valueOf(""))));
         });
     }
 }

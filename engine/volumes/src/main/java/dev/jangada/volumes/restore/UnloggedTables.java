@@ -1,0 +1,108 @@
+package dev.jangada.volumes.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
+import dev.jangada.kube.cluster.restore.StoredData;
+import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.LoadableDump;
+import dev.jangada.volumes.mount.Pods;
+import dev.jangada.volumes.store.PodConstraints;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
+import dev.jangada.volumes.store.VolumeStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Gives a restored PostgreSQL server the rows of its unlogged tables back. It empties them when it starts on a copy of its files. */
+public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalog catalog) {
+
+    /** The server may have to pull its image, and replays its log. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final Backoff POLLING =
+            Backoff.doubling(Duration.ofMillis(500), Duration.ofSeconds(5)).withLimit(START_TIMEOUT);
+
+    /** The dump that belongs to the backup of a volume. */
+    public static Optional<VolumeBackup> dumpOf(VolumeStore store, VolumeCatalog catalog, VolumeBackup files) {
+        return catalog.all().stream()
+                .filter(dump -> dump.summary().isOfUnloggedTables() && dump.makesUpFor(files))
+                .filter(dump -> store.record(files)
+                        .pod()
+                        .map(PodConstraints::pod)
+                        .equals(Optional.of(
+                                store.record(dump).dumps().getFirst().pod())))
+                .findFirst();
+    }
+
+    /**
+     * Loads the dumps that belong to restored volumes, except where the workload is stopped.
+     *
+     * @param restored what each PVC has got
+     * @return the failures
+     */
+    public List<LocalizedMessage> load(Map<ObjectKey, StoredData> restored) {
+        var failures = new ArrayList<LocalizedMessage>();
+        var loaded = new HashSet<VolumeBackup>();
+        restored.forEach((pvc, files) -> {
+            try {
+                dumpOf(store, catalog, NodeVolumes.require(catalog, files))
+                        .filter(dump -> !VolumeUsers.of(cluster, pvc).running().isEmpty() && loaded.add(dump))
+                        .ifPresent(dump -> load(LoadableDump.of(store, dump).orElseThrow(), pvc));
+            } catch (Problem problem) {
+                if (Interruption.caused(problem)) {
+                    throw problem;
+                }
+                failures.add(problem.localized());
+            }
+        });
+        return failures;
+    }
+
+    private void load(LoadableDump dump, ObjectKey pvc) {
+        PodExec exec = PodExec.of(cluster);
+        Backoff.Pauses pauses = POLLING.start();
+        while (true) {
+            Optional<Container> server = VolumeUsers.of(cluster, pvc).pods().stream()
+                    .map(KubeObject::tree)
+                    .filter(pod -> Pods.mayWrite(pod, pvc.name()))
+                    .flatMap(pod -> Stream.of(dump.containerIn(pod)).filter(container -> isRunning(pod, container)))
+                    .findFirst();
+            if (server.isPresent() && (pauses.isOver() || !dump.mustWait(exec, server.get()))) {
+                dump.check(exec, server.get());
+                dump.load(exec, server.get(), (_, _) -> {});
+                return;
+            }
+            if (pauses.isOver()) {
+                throw new Problem(
+                        ExitCode.FAILED,
+                        DatabaseMessage.LOAD_SERVER_NOT_STARTED,
+                        pvc.namespace(),
+                        pvc.name(),
+                        START_TIMEOUT.toMinutes());
+            }
+            pauses.sleep();
+        }
+    }
+
+    private static boolean isRunning(JsonNode pod, Container container) {
+        return pod.at("/status/containerStatuses")
+                .valueStream()
+                .anyMatch(status -> status.path("name").asText().equals(container.name())
+                        && status.path("state").has("running"));
+    }
+}
