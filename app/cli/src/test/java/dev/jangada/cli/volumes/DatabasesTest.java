@@ -23,6 +23,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -134,6 +135,16 @@ final class DatabasesTest {
     private String sql(String namespace, String statements) {
         return lab.exec(
                 namespace, "mariadb-0", "MYSQL_PWD=$(cat /secret/password) mariadb -u root -Ne '" + statements + "'");
+    }
+
+    /** Loads a dump, and returns the arguments that undo that. */
+    private String[] load(String... arguments) {
+        String command = BackupFixture.json(trial.succeeds(
+                        Stream.concat(Stream.of("volumes", "load", "--yes", "--output=json"), Stream.of(arguments))
+                                .toArray(String[]::new)))
+                .path("undoCommand")
+                .asText();
+        return (command.replaceFirst("^jangada ", "").replaceAll(" --(kube)?config \\S+", "") + " --yes").split(" ");
     }
 
     private JsonNode status() {
@@ -274,9 +285,10 @@ final class DatabasesTest {
                     .isEqualTo(5);
             assertThat(bank.check(lab, "loaded")).isEqualTo(before);
 
-            trial.succeeds("volumes", "load", dump, "-n", "loaded", "--yes");
-
+            String[] undo = load(dump, "-n", "loaded");
             assertThat(bank.check(lab, "loaded")).isGreaterThan(before);
+            trial.succeeds(undo);
+            assertThat(bank.check(lab, "loaded")).isEqualTo(before);
         }
         // The client ends while most of the dump is still on its way.
         sql("loaded", "SET GLOBAL tx_read_only = 1");
@@ -499,5 +511,35 @@ final class DatabasesTest {
         assertThat(refused.err()).containsIgnoringWhitespaces("nothing was changed", "max_allowed_packet");
         assertThat(sql("scans", state)).isEqualTo(before);
         lab.deleteNamespace("scans");
+    }
+
+    @Test
+    @Order(11)
+    void unloggedTablesComeBackAndALoadCanBeUndone() throws IOException {
+        Bank.POSTGRES.create(lab, "carts");
+        lab.awaitReady("carts", "postgres-0");
+        psql(
+                "carts",
+                "CREATE UNLOGGED TABLE carts (id serial PRIMARY KEY, item text); INSERT INTO carts (item) SELECT chr(n) FROM generate_series(1, 127) n");
+        String state =
+                "SELECT count(*), md5(string_agg(item, NULL ORDER BY id)), (SELECT last_value FROM carts_id_seq) FROM carts";
+        String before = psql("carts", state);
+        volumes("includeNamespaces: [carts]");
+
+        assertThat(backup()).containsKey("postgres-0.pod");
+        new VolumeTrial(lab, "carts", backups).restore("--namespace-mapping=carts=carts-copy");
+
+        assertThat(psql("carts-copy", state)).isEqualTo(before).startsWith("127|");
+        psql("carts-copy", "DELETE FROM carts WHERE id > 7");
+        String later = psql("carts-copy", state);
+        String[] undo = load("carts/postgres-0.pod", "-n", "carts-copy");
+        assertThat(psql("carts-copy", state)).isEqualTo(before);
+        trial.succeeds(undo);
+        assertThat(psql("carts-copy", state)).isEqualTo(later).startsWith("7|");
+        List.of("carts", "carts-copy").forEach(lab::deleteNamespace);
+    }
+
+    private String psql(String namespace, String statements) {
+        return lab.exec(namespace, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -qAtc '" + statements + "'");
     }
 }

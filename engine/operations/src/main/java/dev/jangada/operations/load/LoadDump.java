@@ -1,6 +1,7 @@
 package dev.jangada.operations.load;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.exec.Container;
@@ -12,21 +13,31 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.volumes.backup.DumpCopy;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRecord;
+import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Loads a stored database dump into a running server. Planning changes nothing. */
 public final class LoadDump implements AutoCloseable {
 
+    private final Cluster cluster;
+    private final VolumeStore store;
     private final LiveSource target;
     private final VolumeBackup backup;
     private final StoredDump dump;
@@ -56,6 +67,8 @@ public final class LoadDump implements AutoCloseable {
                     backup.name().toString(),
                     cluster.hints().command("jangada", "volumes", "list"));
         }
+        this.cluster = cluster;
+        this.store = volumes.store();
         this.backup = backup;
         VolumeRecord record = volumes.store().record(backup);
         this.dump = record.dumps().getFirst();
@@ -130,6 +143,52 @@ public final class LoadDump implements AutoCloseable {
     /** The context of the target. */
     public String cluster() {
         return target.provenance().context().orElse("");
+    }
+
+    /**
+     * The databases that {@link #save} has stored under a name.
+     *
+     * @param id the value of {@code --undo}
+     * @throws Problem if there are none
+     */
+    public static VolumeBackup saved(SourceVolumes volumes, VolumeName name, String id) {
+        return volumes.catalog().all().stream()
+                .filter(copy ->
+                        copy.name().equals(name) && copy.origin().undoOf().equals(Optional.of(id)))
+                .findFirst()
+                .orElseThrow(() -> new Problem(ExitCode.USAGE, LoadMessage.LOAD_NO_SAVED_DUMP, name.toString(), id));
+    }
+
+    /**
+     * Stores a dump of the current databases, for as long as the copies that restores save.
+     *
+     * @return the arguments of {@code volumes load} that load it
+     * @throws Problem if that fails
+     */
+    public List<String> save(Transfer.Progress progress) {
+        var name = new VolumeName(container.namespace(), WorkloadName.ofPod(container.pod()));
+        String id = UUID.randomUUID().toString().substring(0, 8);
+        DatabaseServer server = loadable.server();
+        try (VolumeWriter writer =
+                store.write(Origin.undo(backup.origin().cluster(), id, cluster.tool()), Optional.empty())) {
+            DumpCopy.Result saved = new DumpCopy(name, server.dumpFileName(), Optional.empty())
+                    .store(
+                            writer,
+                            Optional.empty(),
+                            Transfer.DEFAULT.withProgress(progress),
+                            store.clock(),
+                            () -> server.dump(PodExec.of(target), container));
+            // One that cannot be loaded is no way back.
+            if (saved.stored().warnings().stream()
+                    .anyMatch(warning -> warning.code().equals(DatabaseMessage.DUMP_ROW_TOO_LARGE.code()))) {
+                throw new Problem(ExitCode.REFUSED, DatabaseMessage.DUMP_ROW_TOO_LARGE, container.podName());
+            }
+        } catch (Problem problem) {
+            throw Interruption.caused(problem)
+                    ? problem
+                    : new Problem(problem, ExitCode.REFUSED, LoadMessage.LOAD_NOT_SAVED, container.podName(), problem);
+        }
+        return List.of(name.toString(), "--undo", id, "--to", new SourceName.Live(cluster()).toString());
     }
 
     /**

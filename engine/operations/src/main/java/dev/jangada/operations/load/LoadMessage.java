@@ -6,5 +6,7 @@ import dev.jangada.problem.Message;
 enum LoadMessage implements Message {
     LOAD_NOT_A_DUMP,
     LOAD_UNKNOWN_FORMAT,
-    LOAD_NO_POD
+    LOAD_NO_POD,
+    LOAD_NOT_SAVED,
+    LOAD_NO_SAVED_DUMP
 }

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.backup;
 
+import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.TreeCapture;
 import dev.jangada.problem.Problem;
@@ -17,6 +18,7 @@ import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,23 +32,37 @@ import java.util.function.Supplier;
  * @param file the name of its file
  * @param database the product, for a built-in dump
  */
-record DumpCopy(RunContext run, VolumeName name, String file, Optional<String> database) {
+public record DumpCopy(VolumeName name, String file, Optional<String> database) {
 
     /** What was stored, and the name of the Pod that it is from. */
-    record Result(Stored stored, String pod) {}
+    public record Result(Stored stored, String pod) {}
 
     /**
      * Runs the command and stores its output.
      *
      * @throws Problem if no dump was stored
      */
-    Result store(Supplier<DumpStream> command) {
-        Instant started = run.clock().instant();
-
+    Result store(RunContext run, Supplier<DumpStream> command) {
         Optional<VolumeBackup> previous = run.catalog().previous(name);
-        try (VolumeWriter writer = run.writers().write(run.origin(), previous);
-                DumpStream output = command.get()) {
-            CapturedTree captured = new TreeCapture(writer.snapshot(), run.transferOf(name)).stream(output, file);
+        try (VolumeWriter writer = run.writers().write(run.origin(), previous)) {
+            return store(writer, previous, run.transferOf(name), run.clock(), command);
+        }
+    }
+
+    /**
+     * The same outside of a run.
+     *
+     * @param previous the dump whose size it is compared with
+     */
+    public Result store(
+            VolumeWriter writer,
+            Optional<VolumeBackup> previous,
+            Transfer transfer,
+            Clock clock,
+            Supplier<DumpStream> command) {
+        Instant started = clock.instant();
+        try (DumpStream output = command.get()) {
+            CapturedTree captured = new TreeCapture(writer.snapshot(), transfer).stream(output, file);
             writer.dumps(started).entry(captured.node());
             OptionalLong previousBytes = previous.stream()
                     .mapToLong(backup -> backup.summary().bytes())
@@ -57,7 +73,7 @@ record DumpCopy(RunContext run, VolumeName name, String file, Optional<String> d
                     Consistency.DUMP,
                     /* withHooks= */ false,
                     started,
-                    run.clock().instant(),
+                    clock.instant(),
                     /* files= */ 1,
                     output.bytes(),
                     Duration.ZERO,

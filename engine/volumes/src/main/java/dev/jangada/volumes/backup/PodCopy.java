@@ -415,8 +415,8 @@ final class PodCopy implements AutoCloseable {
         if (isFree(name) && !(run.options().hooks() && DatabaseDump.isIn(server.pod()))) {
             stored.put(
                     name,
-                    new DumpCopy(run, name, database.dumpFileName(), Optional.of(database.product()))
-                            .store(() -> database.dump(PodExec.of(run.api().live()), server.container()))
+                    new DumpCopy(name, database.dumpFileName(), Optional.of(database.product()))
+                            .store(run, () -> database.dump(PodExec.of(run.api().live()), server.container()))
                             .stored());
             copies.stream()
                     .filter(copy -> facts(copy).database().equals(Optional.of(database)) && hasOnly(copy, database))
@@ -463,13 +463,15 @@ final class PodCopy implements AutoCloseable {
         KubeObject claim = copy.planned().claim();
         var name = new VolumeName(claim.namespace(), servers.getFirst().dumpName());
         if (isFree(name)) {
-            var dump = new DumpCopy(run, name, "unlogged.sql", Optional.of(postgres.product()));
+            var dump = new DumpCopy(name, "unlogged.sql", Optional.of(postgres.product()));
             useFirst(
                             servers,
                             server -> stored.put(
                                     name,
-                                    dump.store(() -> postgres.dumpUnloggedTables(
-                                                    PodExec.of(run.api().live()), server.container()))
+                                    dump.store(
+                                                    run,
+                                                    () -> postgres.dumpUnloggedTables(
+                                                            PodExec.of(run.api().live()), server.container()))
                                             .stored()))
                     .stream()
                     .findFirst()

@@ -185,8 +185,8 @@ public final class VolumeBackupRun {
                 MAX_PARALLEL_DUMPS,
                 dump -> attempt(dump.name(), () -> {
                     DatabaseDump command = dump.command();
-                    DumpCopy.Result result = new DumpCopy(run, dump.name(), command.fileName(), Optional.empty())
-                            .store(() -> command.start(run.api().live()));
+                    DumpCopy.Result result = new DumpCopy(dump.name(), command.fileName(), Optional.empty())
+                            .store(run, () -> command.start(run.api().live()));
                     stored.put(dump.name(), result.stored());
                     command.claimsCoveredBy(result.pod())
                             .forEach(claim -> dumped.add(new VolumeName(command.namespace(), claim)));

@@ -2,6 +2,8 @@ package dev.jangada.volumes.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.kube.cluster.exec.Container;
+import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.Pods;
 import java.io.IOException;
@@ -39,10 +41,22 @@ public sealed interface DatabaseServer extends CheckedServer permits Postgresql,
     }
 
     /**
-     * Has these actions: {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and for drills,
+     * Has these actions: {@code dump}; {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and for drills,
      * {@code start} and {@code drill}.
      */
     DatabaseScript script();
+
+    /** The name under which its dump is stored. */
+    String dumpFileName();
+
+    /**
+     * Starts a dump of all its databases.
+     *
+     * @throws Problem if it cannot be started
+     */
+    default DumpStream dump(PodExec exec, Container container) {
+        return DumpStream.start(exec, container, script().command("dump"), Refusal::reason);
+    }
 
     /** The files that a data directory has. Those of {@link #kind} also match a directory that has only logs. */
     List<String> dataDirectoryFiles();

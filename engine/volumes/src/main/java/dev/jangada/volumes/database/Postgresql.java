@@ -45,6 +45,11 @@ public record Postgresql() implements DatabaseServer {
     }
 
     @Override
+    public String dumpFileName() {
+        return "dump.sql";
+    }
+
+    @Override
     public List<String> dataDirectoryFiles() {
         return List.of("PG_VERSION", CONTROL_FILE);
     }

@@ -96,7 +96,12 @@ case $1 in
     for directory in . pg_wal pg_tblspc/*; do (cd "$directory" 2>/dev/null && pwd -P); done
     cd pg_wal && exec psql -X -w -qAt -d postgres --set=ON_ERROR_STOP=1
     ;;
-  unlogged)
+  dump)
+    log_in_to_postgres
+    dump=$(program pg_dumpall) || exit
+    exec "$dump" --no-password --clean --if-exists
+    ;;
+unlogged)
     log_in_to_postgres
     dump_unlogged
     ;;

@@ -10,7 +10,9 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,6 +68,14 @@ final class VolumeSourceOptions {
     /** A command line that lists the files of a volume in the same source. */
     String listCommand(Jangada jangada, VolumeName name) {
         return use.followUp(jangada, "jangada", "volumes", "ls", name.toString(), "--from", source().toString());
+    }
+
+    /** A command line that loads a dump from the same repository. */
+    String loadCommand(Jangada jangada, List<String> arguments) {
+        return use.followUp(
+                jangada,
+                Stream.concat(Stream.of("jangada", "volumes", "load"), arguments.stream())
+                        .toArray(String[]::new));
     }
 
     /** A command line that backs up the volumes of the same cluster. */

@@ -18,6 +18,7 @@ import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.io.IOException;
 import java.util.Optional;
@@ -44,6 +45,12 @@ public final class VolumesLoadCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "TARGET", descriptionKey = "restore.to")
     private @Nullable String target;
 
+    @Option(names = "--no-undo", descriptionKey = "volumes.restore.no-undo")
+    private boolean noUndo;
+
+    @Option(names = "--undo", paramLabel = "ID", descriptionKey = "volumes.load.undo")
+    private @Nullable String undo;
+
     @Mixin
     private VolumeSourceOptions source;
 
@@ -68,14 +75,20 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                 Optional.ofNullable(pod).map(text -> text.replaceFirst("^pods?/", "")));
         Terminal terminal = jangada.terminal();
         try (Repository repository = source.open(jangada)) {
-            SourceVolumes volumes = source.volumes(jangada, repository);
-            try (var load = new LoadDump(cluster, volumes, source.require(jangada, volumes, name), to)) {
+            SourceVolumes volumes =
+                    undo == null ? source.volumes(jangada, repository) : source.listed(jangada, repository);
+            VolumeBackup dump = undo == null
+                    ? source.require(jangada, volumes, name)
+                    : LoadDump.saved(volumes, source.name(jangada, volumes, name), undo);
+            try (var load = new LoadDump(cluster, volumes, dump, to)) {
+                Optional<String> undoCommand = Optional.empty();
                 if (!output.isJson()) {
                     printPlan(load);
                 }
                 load.warnings().forEach(warning -> terminal.warn(warning.localized()));
                 if (!dryRun.isOn()) {
                     Confirmation.requireWord(jangada, load.container().pod(), VolumeDataMessage.LOAD_ASK);
+                    undoCommand = noUndo ? Optional.empty() : Optional.of(save(load));
                     try (Progress progress = Progress.start(terminal)) {
                         load.run(progress.flow(terminal.text(VolumeDataMessage.LOADING))::at);
                     } catch (CancellationException | Problem e) {
@@ -88,10 +101,22 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                         return ExitCode.INTERRUPTED.code();
                     }
                 }
-                printResult(load);
+                printResult(load, undoCommand);
             }
         }
         return ExitCode.DONE.code();
+    }
+
+    /** Prints the way back at once, because the load may fail or be killed. */
+    private String save(LoadDump load) {
+        Terminal terminal = jangada.terminal();
+        String command;
+        try (Progress progress = Progress.start(terminal)) {
+            command = source.loadCommand(
+                    jangada, load.save(progress.flow(terminal.text(VolumeDataMessage.LOAD_SAVING))::at));
+        }
+        terminal.note(VolumeDataMessage.LOAD_SAVED, command);
+        return command;
     }
 
     private SourceName.Live target() {
@@ -113,10 +138,12 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                 load.container().podName(),
                 load.container().name(),
                 load.cluster());
-        terminal.paragraph(Colour.YELLOW, terminal.text(VolumeDataMessage.LOAD_REPLACES));
+        terminal.paragraph(
+                Colour.YELLOW,
+                terminal.text(noUndo ? VolumeDataMessage.LOAD_REPLACES_UNSAVED : VolumeDataMessage.LOAD_REPLACES));
     }
 
-    private void printResult(LoadDump load) throws IOException {
+    private void printResult(LoadDump load, Optional<String> undoCommand) throws IOException {
         if (output.isJson()) {
             ObjectNode json = Json.object()
                     .put("formatVersion", 1)
@@ -125,6 +152,7 @@ public final class VolumesLoadCommand implements Callable<Integer> {
                     .put("namespace", load.container().namespace())
                     .put("pod", load.container().pod())
                     .put("container", load.container().name());
+            undoCommand.ifPresent(command -> json.put("undoCommand", command));
             JsonOutput.print(jangada.terminal(), json.set("dump", VolumeDataJson.of(load.backup())));
         } else if (!dryRun.isOn()) {
             jangada.terminal().say(VolumeDataMessage.LOADED, load.container().podName());
