@@ -1,5 +1,6 @@
 package dev.jangada.repository;
 
+import dev.jangada.repository.check.StoredPacks;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
@@ -745,6 +746,12 @@ public final class Repository implements AutoCloseable {
         var bytes = new AtomicLong();
         direct.list(FileKind.PACK, (_, size) -> bytes.addAndGet(size));
         return bytes.get() + nested().map(Repository::packBytes).orElse(0L);
+    }
+
+    /** Lists the packs, and asks by name for those of the index that the listing omits. */
+    public StoredPacks storedPacks() {
+        MasterIndex current = reloadIndex();
+        return new StoredPacks(current, uncachedFiles().sizes(FileKind.PACK, current.packs()));
     }
 
     boolean hasKnownDamage() {

@@ -316,6 +316,9 @@ record RestoreRun(
     private int execute(ApplyOptions options, RestoreOutput output, ApplyRestore apply, boolean rehearsal) {
         String resume = followUp(options, rehearsal).resume(folder().id());
         Terminal terminal = jangada.terminal();
+        if (options.force) {
+            apply.force();
+        }
         ApplyRestore.Result result;
         long objects;
         try (Progress progress = output.progress()) {

@@ -269,7 +269,7 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
     }
 
     /** Opens a repository on a directory. */
-    Repository open() {
+    public Repository open() {
         return Repository.open(new LocalBackend(Path.of(url)), PASSPHRASE.toCharArray(), RepositoryOptions.defaults());
     }
 

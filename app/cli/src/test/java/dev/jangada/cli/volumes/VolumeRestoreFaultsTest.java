@@ -1,5 +1,8 @@
 package dev.jangada.cli.volumes;
 
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.BlobType;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -132,6 +135,39 @@ final class VolumeRestoreFaultsTest {
         assertThat(files.listingAtStart()).isEqualTo(damaged);
 
         trial.succeeds("restore", "resume", killWhileWriting(overwrite));
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    @Test
+    void aMissingPackIsFoundWhileThePodsRun() throws IOException {
+        backUp("local-path");
+        String changed = files.change("rm -r /a/docs");
+        String uids = "--output=jsonpath={.items[*].metadata.uid}";
+        String pods = lab.kubectl("get", "pods", "-n", SHOP, uids);
+        var aside = new ArrayList<Path>();
+        try (Repository repository = trial.backups().open()) {
+            repository.nested().orElseThrow().reloadIndex().forEachPack((id, blobs) -> {
+                if (blobs.getFirst().blob().type() == BlobType.DATA) {
+                    String name = id.toString();
+                    aside.add(Path.of(trial.backups().url(), "volumes", "data", name.substring(0, 2), name));
+                }
+            });
+        }
+        for (Path pack : aside) {
+            Files.move(pack, trial.backups().folder().resolve(pack.getFileName()));
+        }
+
+        CliResult refused = trial.backups().run("volumes", "restore", "shop/a-files-0", "--from=backup:latest", "--yes");
+
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("lacks the content of", "--force");
+        assertThat(lab.kubectl("get", "pods", "-n", SHOP, uids)).isEqualTo(pods);
+        assertThat(files.change("true")).isEqualTo(changed);
+
+        for (Path pack : aside) {
+            Files.move(trial.backups().folder().resolve(pack.getFileName()), pack);
+        }
+        trial.succeeds("restore", "resume", refused.err().replaceFirst("(?s).*restore resume (\\S+).*", "$1"), "--yes");
         assertThat(files.listingAtStart()).isEqualTo(backedUp);
     }
 

@@ -59,6 +59,8 @@ public final class ApplyRestore {
     private final Evidence.Kind kind;
     private final Optional<ClusterStateSource.Origin> origin;
 
+    private boolean isForced;
+
     private ApplyRestore(Cluster cluster, PlannedRestore restore, Evidence.Kind kind) {
         this.cluster = cluster;
         this.restore = restore;
@@ -90,6 +92,11 @@ public final class ApplyRestore {
         return apply;
     }
 
+    /** Lets it overwrite volumes although the repository lacks some of their data. */
+    public void force() {
+        isForced = true;
+    }
+
     /**
      * Saves the objects that are overwritten, applies the plan and stores the audit record. What an earlier execution has done is not done
      * again. An error that stops the restore is part of the result. An interrupt is thrown and leaves no audit record; the journal has
@@ -108,6 +115,9 @@ public final class ApplyRestore {
                 origin.map(ClusterStateSource.Origin::repository).or(restore::repository);
         try (Repository own = open.isEmpty() ? cluster.repository().open() : null) {
             Repository repository = own == null ? open.orElseThrow() : own;
+            if (!isForced) {
+                MissingPacks.requireNone(restore.plan(), repository, resume);
+            }
             try (DataSession data = DataSession.open(
                     cluster, repository, restore.folder().id(), restore.liveTarget(), files, Optional.empty())) {
                 return run(

@@ -6,7 +6,8 @@ import dev.jangada.problem.Warning;
 public enum SourceWarning implements Warning {
     /** As {@code latest}, the backup is refused. Whoever names it has chosen it. */
     BACKUP_FAILED_DRILL(Outcome.HELD_BACK),
-    LATEST_DAMAGED(Outcome.HELD_BACK);
+    LATEST_DAMAGED(Outcome.HELD_BACK),
+    VOLUME_PACKS_MISSING(Outcome.HELD_BACK);
 
     private final Outcome outcome;
 
