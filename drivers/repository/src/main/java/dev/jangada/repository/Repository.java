@@ -1,6 +1,5 @@
 package dev.jangada.repository;
 
-import dev.jangada.repository.check.StoredPacks;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
@@ -15,6 +14,7 @@ import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.CheckReport;
 import dev.jangada.repository.check.CheckScope;
 import dev.jangada.repository.check.PackSelection;
+import dev.jangada.repository.check.StoredPacks;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.documents.DamageLog;

@@ -198,12 +198,24 @@ final class ApplicationsTest {
 
         setPause(folder, "maxPause: 15s");
         assertThat(backUp(trial, 3)).containsExactly("data-db-0 live!", "log paused", "pages paused");
-        assertThat(trial.succeeds("volumes", "restore", "--all", "-n", "mixed", "--from=backup:latest", "--dry-run"))
+        assertThat(trial.backups()
+                        .run("volumes", "restore", "--all", "-n", "mixed", "--from=backup:latest", "--yes")
+                        .code())
+                .isEqualTo(5);
+        assertThat(trial.succeeds(
+                        "volumes", "restore", "--all", "-n", "mixed", "--from=backup:latest", "--dry-run", "--force"))
                 .containsIgnoringWhitespaces("mixed/data-db-0 is not protected", "no data directory in any PVC");
 
         lab.kubectl("create", "quota", "no-pods", "--hard=pods=0", "-n", "mixed");
         CliResult refused = trial.backups()
-                .run("volumes", "restore", "mixed/data-db-0", "--from=backup:latest", "--wait-for-volumes=5s", "--yes");
+                .run(
+                        "volumes",
+                        "restore",
+                        "mixed/data-db-0",
+                        "--from=backup:latest",
+                        "--wait-for-volumes=5s",
+                        "--yes",
+                        "--force");
         assertThat(refused.code()).isEqualTo(3);
         assertThat(refused.out()).containsIgnoringWhitespaces("has not changed the files of any volume");
         lab.deleteNamespace("mixed");

@@ -1,8 +1,5 @@
 package dev.jangada.cli.volumes;
 
-import dev.jangada.repository.Repository;
-import dev.jangada.repository.format.BlobType;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,10 +11,13 @@ import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
 import dev.jangada.lab.storage.VolumeLab;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.BlobType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -157,7 +157,8 @@ final class VolumeRestoreFaultsTest {
             Files.move(pack, trial.backups().folder().resolve(pack.getFileName()));
         }
 
-        CliResult refused = trial.backups().run("volumes", "restore", "shop/a-files-0", "--from=backup:latest", "--yes");
+        CliResult refused =
+                trial.backups().run("volumes", "restore", "shop/a-files-0", "--from=backup:latest", "--yes");
 
         assertThat(refused.code()).as(refused.err()).isEqualTo(5);
         assertThat(refused.err()).containsIgnoringWhitespaces("lacks the content of", "--force");

@@ -1,10 +1,10 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -43,7 +43,8 @@ final class MissingPacks {
         StoredPacks packs = repository.nested().orElseThrow().storedPacks();
         for (PlanEntry entry : overwritten) {
             PlannedData data = entry.data().orElseThrow();
-            StoredTree files = store.content(NodeVolumes.require(catalog, data.files().orElseThrow()))
+            StoredTree files = store.content(
+                            NodeVolumes.require(catalog, data.files().orElseThrow()))
                     .files();
             var lost = new LongAdder();
             (data.paths().isEmpty() ? List.of("") : data.paths())

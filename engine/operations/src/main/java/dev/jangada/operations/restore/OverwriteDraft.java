@@ -13,8 +13,10 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.SourceMessage;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.maintenance.MissingVolumes;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -134,6 +137,9 @@ final class OverwriteDraft {
                 .flatMap(failures ->
                         failures.check(from, backups.getFirst().name().namespace()::equals, isForced))
                 .ifPresent(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
+        if (!isForced) {
+            requireNoFlaws();
+        }
         VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
         noteOlderThan(newest);
         pvcs.workloads().forEach(this::noteOtherReplicas);
@@ -146,6 +152,37 @@ final class OverwriteDraft {
                 live,
                 live,
                 folder -> planner.plan(folder, source, overwrites, notes, data));
+    }
+
+    /** The volume has data that may be better than a copy which is known to be bad. */
+    private void requireNoFlaws() {
+        Overwrite first = overwrites.getFirst();
+        Map<VolumeName, List<Problem>> flaws = volumes.flaws(backups);
+        Optional<Problem> flaw = flaws.values().stream()
+                .flatMap(List::stream)
+                // The files that are named exist, whatever else the copy lacks.
+                .filter(one -> first.data().paths().isEmpty() || !one.is(SourceWarning.VOLUME_DATA_HELD))
+                .findFirst();
+        if (flaw.isEmpty()) {
+            return;
+        }
+        var words = new ArrayList<String>();
+        overwrites.forEach(each -> words.add(each.to().name()));
+        if (!first.from().equals(first.to())) {
+            words.addAll(List.of("--source-pvc", first.from().path()));
+        }
+        first.data().paths().forEach(path -> words.add("--path=" + path));
+        if (!first.data().savesCurrent()) {
+            words.add("--no-undo");
+        }
+        words.add("--force");
+        throw new Problem(
+                ExitCode.REFUSED,
+                SourceMessage.BAD_DATA_REFUSED,
+                MissingVolumes.some(
+                        flaws.keySet().stream().map(VolumeName::toString).toList()),
+                flaw.get(),
+                command(words));
     }
 
     private void noteOlderThan(VolumeBackup newest) {

@@ -6,23 +6,35 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.documents.DamageReason;
+import dev.jangada.volumes.drill.StoredWorkload;
+import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What drills and checks have found against a backup that is about to be restored. */
 public final class KnownFailures {
 
+    private final Backups backups;
+    private final List<Backup> all;
     private final Backup backup;
     private final EvidenceIndex evidence;
     private final DrillHistory drills;
@@ -32,8 +44,8 @@ public final class KnownFailures {
     private final List<Backup> intact;
 
     public KnownFailures(Repository repository, Backup backup) {
-        var backups = new Backups(repository);
-        List<Backup> all = backups.list(Optional.of(backup.cluster()));
+        this.backups = new Backups(repository);
+        this.all = backups.list(Optional.of(backup.cluster()));
         this.backup = backup;
         this.evidence =
                 new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(backup.cluster())), backups.time(all));
@@ -102,17 +114,51 @@ public final class KnownFailures {
                 .orElseGet(() -> LocalizedMessage.of(SourceMessage.NONE_PASSED));
     }
 
-    /** A drill records workloads, and not their PVCs, so this covers whole namespaces. */
-    List<Problem> ofWorkloads(Set<String> namespaces) {
-        return drills.of(backup).workloads().stream()
-                .filter(workload -> workload.hasFailed() && namespaces.contains(namespace(workload.name())))
-                .map(workload -> new Problem(
-                        ExitCode.DONE,
-                        SourceMessage.WORKLOAD_FAILED_DRILL,
-                        workload.name(),
-                        backup.sourceName(),
-                        lastStart(workload.name())))
+    /**
+     * The failed workloads that use each volume. One whose Pod cannot be found counts for its whole namespace.
+     *
+     * @param data all volume backups of the backup
+     */
+    Map<VolumeName, List<Problem>> ofWorkloads(Collection<VolumeBackup> data) {
+        List<String> failed = failedWorkloads(backup).toList();
+        List<StoredWorkload> stored = failed.isEmpty() ? List.of() : workloads(data);
+        var found = new HashMap<VolumeName, List<Problem>>();
+        for (String name : failed) {
+            var warning = new Problem(
+                    ExitCode.DONE, SourceWarning.WORKLOAD_FAILED_DRILL, name, backup.sourceName(), lastStart(name));
+            stored.stream()
+                    .filter(workload -> workload.name().equals(name))
+                    .findFirst()
+                    .map(workload -> Stream.concat(workload.files().values().stream(), workload.dump().stream()))
+                    .orElseGet(() -> data.stream()
+                            .filter(volume -> volume.name().namespace().equals(namespace(name))))
+                    .forEach(volume -> found.computeIfAbsent(volume.name(), _ -> new ArrayList<>())
+                            .add(warning));
+        }
+        return found;
+    }
+
+    private List<StoredWorkload> workloads(Collection<VolumeBackup> data) {
+        try (ObjectSource objects = backups.open(backup)) {
+            return StoredWorkload.find(objects, data);
+        } catch (Problem problem) {
+            var _ = DamageReason.ofOrThrow(problem);
+            return List.of();
+        }
+    }
+
+    /** The backups with which a workload of a namespace has failed. */
+    List<Backup> failedIn(String namespace) {
+        return all.stream()
+                .filter(one ->
+                        failedWorkloads(one).map(KnownFailures::namespace).anyMatch(namespace::equals))
                 .toList();
+    }
+
+    private Stream<String> failedWorkloads(Backup one) {
+        return drills.of(one).workloads().stream()
+                .filter(WorkloadRecord::hasFailed)
+                .map(WorkloadRecord::name);
     }
 
     private static String namespace(String workload) {

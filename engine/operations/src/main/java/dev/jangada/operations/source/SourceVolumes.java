@@ -205,10 +205,8 @@ public record SourceVolumes(
                 alternative(name, OpenDamage.read(repository)));
     }
 
-    /** Warns about volume backups that are known to be damaged, to have failed a drill, to lack data or not to protect their database, and names a better copy. */
+    /** Warns about the {@link #flaws} of volume backups, and about data of another time than the user may expect. */
     public List<Problem> warnings(Collection<VolumeBackup> volumes) {
-        OpenDamage known = OpenDamage.read(repository);
-        var holds = new VolumeHolds(catalog.all(), List.of());
         var warnings = new ArrayList<>(aboutTime(volumes));
         List<String> inherited = volumes.stream()
                 .filter(volume -> !(asOf instanceof AsOf.OfBackup(Backup backup)
@@ -222,21 +220,30 @@ public record SourceVolumes(
                     repository.location(),
                     MissingVolumes.some(inherited)));
         }
-        Set<String> namespaces =
-                volumes.stream().map(volume -> volume.name().namespace()).collect(Collectors.toSet());
-        failures().ifPresent(failures -> warnings.addAll(failures.ofWorkloads(namespaces)));
+        flaws(volumes).values().stream().flatMap(List::stream).distinct().forEach(warnings::add);
+        return warnings;
+    }
+
+    /** Which of some volume backups are known to be damaged, to have failed a drill, to lack data or not to protect their database. Each reason names a better copy. */
+    public Map<VolumeName, List<Problem>> flaws(Collection<VolumeBackup> volumes) {
+        OpenDamage known = OpenDamage.read(repository);
+        var holds = new VolumeHolds(catalog.all(), List.of());
+        Map<VolumeName, List<Problem>> drills =
+                failures().map(failures -> failures.ofWorkloads(all().values())).orElse(Map.of());
+        var flaws = new TreeMap<VolumeName, List<Problem>>();
         for (VolumeBackup volume : volumes) {
+            var warnings = new ArrayList<>(drills.getOrDefault(volume.name(), List.of()));
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
                 warnings.add(new Problem(
                         ExitCode.DONE,
-                        SourceMessage.VOLUME_DATA_DAMAGED,
+                        SourceWarning.VOLUME_DATA_DAMAGED,
                         volume.name().toString(),
                         alternative(volume.name(), known)));
             }
             if (volume.summary().isUnprotected()) {
                 warnings.add(new Problem(
                         ExitCode.DONE,
-                        SourceMessage.VOLUME_DATA_UNPROTECTED,
+                        SourceWarning.VOLUME_DATA_UNPROTECTED,
                         volume.name().toString(),
                         lastConsistent(volume, known)));
             }
@@ -246,14 +253,17 @@ public record SourceVolumes(
                             .or(() -> holds.before(hold).findFirst())
                             .ifPresent(good -> warnings.add(new Problem(
                                     ExitCode.DONE,
-                                    SourceMessage.VOLUME_DATA_HELD,
+                                    SourceWarning.VOLUME_DATA_HELD,
                                     hold.why(),
                                     good.time(),
                                     new ByteSize.Argument(hold.bytes()),
                                     good.name().toString(),
                                     sourceOf(good).toString()))));
+            if (!warnings.isEmpty()) {
+                flaws.put(volume.name(), warnings);
+            }
         }
-        return warnings;
+        return flaws;
     }
 
     /** What is known against the backup of this source, if it has one. */
@@ -308,10 +318,9 @@ public record SourceVolumes(
     }
 
     private LocalizedMessage lastConsistent(VolumeBackup live, OpenDamage known) {
-        return catalog.history(live.name()).reversed().stream()
-                .filter(volume -> volume.time().isBefore(live.time())
-                        && volume.summary().consistency() != Consistency.LIVE
-                        && !known.has(LossKind.VOLUME_BACKUP, volume.id()))
+        return recommendable(live.name(), known).reversed().stream()
+                .filter(volume ->
+                        volume.time().isBefore(live.time()) && volume.summary().consistency() != Consistency.LIVE)
                 .findFirst()
                 .map(volume -> LocalizedMessage.of(
                         SourceMessage.CONSISTENT_VOLUME_DATA,
@@ -320,11 +329,19 @@ public record SourceVolumes(
                 .orElseGet(() -> LocalizedMessage.of(SourceMessage.NO_CONSISTENT_VOLUME_DATA));
     }
 
+    /** The backups of a volume that are not known to be damaged or to have failed a drill, oldest first. */
+    private List<VolumeBackup> recommendable(VolumeName name, OpenDamage known) {
+        List<Backup> failed =
+                failures().map(failures -> failures.failedIn(name.namespace())).orElse(List.of());
+        return catalog.history(name).stream()
+                .filter(volume -> !known.has(LossKind.VOLUME_BACKUP, volume.id())
+                        && failed.stream().noneMatch(volume.origin()::belongsTo))
+                .toList();
+    }
+
     /** Names the newest intact data of a volume, preferably from before the source. */
     private LocalizedMessage alternative(VolumeName name, OpenDamage known) {
-        List<VolumeBackup> intact = catalog.history(name).stream()
-                .filter(volume -> !known.has(LossKind.VOLUME_BACKUP, volume.id()))
-                .toList();
+        List<VolumeBackup> intact = recommendable(name, known);
         return intact.reversed().stream()
                 .filter(asOf::admits)
                 .findFirst()

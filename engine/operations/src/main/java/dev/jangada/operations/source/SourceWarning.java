@@ -7,6 +7,10 @@ public enum SourceWarning implements Warning {
     /** As {@code latest}, the backup is refused. Whoever names it has chosen it. */
     BACKUP_FAILED_DRILL(Outcome.HELD_BACK),
     LATEST_DAMAGED(Outcome.HELD_BACK),
+    VOLUME_DATA_DAMAGED(Outcome.HELD_BACK),
+    VOLUME_DATA_HELD(Outcome.HELD_BACK),
+    VOLUME_DATA_UNPROTECTED(Outcome.HELD_BACK),
+    WORKLOAD_FAILED_DRILL(Outcome.HELD_BACK),
     VOLUME_PACKS_MISSING(Outcome.HELD_BACK);
 
     private final Outcome outcome;

@@ -3,6 +3,10 @@ package dev.jangada.cli.volumes.data;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
+import dev.jangada.backup.evidence.DrillRecord;
+import dev.jangada.backup.evidence.DrilledWorkload;
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.hosts.Workstation;
 import dev.jangada.cli.backup.BackupFixture;
@@ -35,7 +39,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
@@ -96,6 +102,37 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                             List.of(),
                             Optional.empty()));
             return backup.id().brief();
+        }
+    }
+
+    /** Stores a drill in which a workload has not started from a backup. */
+    void failDrill(String id, String workload) {
+        try (Repository repository = open()) {
+            Backup backup = new Backups(repository).find(id, Optional.empty());
+            var record = new DrillRecord(
+                    backup.sourceName(),
+                    backup.time(),
+                    Duration.ZERO,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(new DrillRecord.Check(
+                            "workloads", DrillRecord.State.FAILED, new Remark("failed", "It failed.", "Falhou."))),
+                    List.of(),
+                    Map.of(),
+                    List.of(new DrilledWorkload(
+                            workload, DrilledWorkload.State.FAILED, Optional.empty(), OptionalLong.empty())));
+            var _ = new EvidenceStore(repository)
+                    .add(
+                            Evidence.of(
+                                    Evidence.Kind.DRILL,
+                                    backup,
+                                    Instant.now(),
+                                    Duration.ZERO,
+                                    record.verdict().stored(),
+                                    TOOL,
+                                    Map.of(),
+                                    List.of()),
+                            record);
         }
     }
 

@@ -161,6 +161,44 @@ class VolumeSetsTest {
                 .doesNotContain("volumes restore data-db");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "sqlite, is not protected",
+        "emptied, Its last good copy is from",
+        "pages, shop/web.statefulset failed a drill"
+    })
+    void dataThatIsKnownToBeBadOverwritesNothingWithoutForce(String volume, String reason, @TempDir Path folder)
+            throws IOException {
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var objects = new FakeSource("live:cais").add(NAMESPACE).add("""
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web-0","namespace":"shop",
+              "ownerReferences":[{"apiVersion":"apps/v1","kind":"StatefulSet","name":"web","controller":true}]},
+             "spec":{"nodeName":"node1","volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"pages"}}]},
+             "status":{"phase":"Running"}}""");
+        List<String> volumes = List.of("shop/" + volume, "shop/uploads");
+        var _ = own.backUp(Instant.now().minus(Duration.ofHours(2)), objects, volumes, List.of(), List.of());
+        String id = own.backUp(Instant.now().minus(Duration.ofHours(1)), objects, volumes, List.of(), List.of());
+        if (volume.equals("pages")) {
+            own.failDrill(id, "shop/web.statefulset");
+        }
+        String restore = "volumes restore uploads -n shop --dry-run --from=backup:" + id;
+
+        CliResult refused = own.fixture().run((restore + " --source-pvc=" + volume).split(" "));
+
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err())
+                .containsIgnoringWhitespaces(
+                        reason, "volumes restore uploads --source-pvc shop/" + volume + " --force");
+        assertThat(own.fixture()
+                        .run((restore + " --force --source-pvc=" + volume).split(" "))
+                        .out())
+                .containsIgnoringWhitespaces(reason, "are replaced");
+        assertThat(own.fixture().run(restore.split(" ")).out())
+                .as("the other volume of the namespace")
+                .containsIgnoringWhitespaces("are replaced");
+    }
+
     @Test
     void someReplicasAreRestoredOnlyByTheirNames() {
         CliResult refused = plan(withOneReplica, "--workload=db");
