@@ -7,8 +7,14 @@ import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.format.Blob;
+import dev.jangada.repository.format.Id;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,6 +203,40 @@ class VolumeSetsTest {
         assertThat(own.fixture().run(restore.split(" ")).out())
                 .as("the other volume of the namespace")
                 .containsIgnoringWhitespaces("are replaced");
+    }
+
+    @Test
+    void aMissingPackIsFoundBeforeAnythingIsChanged(@TempDir Path folder) throws IOException {
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        // A plan for Jobs asks no host.
+        Files.writeString(folder.resolve("jangada.yaml"), "volumes: {transport: jobs}\n", StandardOpenOption.APPEND);
+        Instant last = Instant.now().minus(Duration.ofHours(1));
+        for (Instant time : List.of(last.minusSeconds(3600), last)) {
+            var _ = own.backUp(time, List.of("shop/uploads"), List.of());
+        }
+        try (Repository repository = own.open()) {
+            Id motd = Id.of(StoredVolumes.motd("shop/uploads", last).getBytes(StandardCharsets.UTF_8));
+            String pack = repository
+                    .nested()
+                    .orElseThrow()
+                    .reloadIndex()
+                    .find(Blob.data(motd))
+                    .getFirst()
+                    .pack()
+                    .toString();
+            Files.delete(Path.of(own.fixture().url(), "volumes", "data", pack.substring(0, 2), pack));
+        }
+        String[] marks = {
+            "get", "deployment/web", "pvc/uploads", "-n", "shop", "--output=jsonpath={.items[*].metadata.annotations}"
+        };
+        String before = cluster.kubectl(marks).stdout();
+
+        CliResult refused = own.fixture().run("volumes", "restore", "shop/uploads", "--from=backup:latest", "--yes");
+
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("lacks the content of 1 file.", "--force");
+        assertThat(cluster.kubectl(marks).stdout()).isEqualTo(before);
     }
 
     @Test
