@@ -29,6 +29,7 @@ final class GuideBench {
                                             jangada.toString(),
                                             "dump",
                                             scratch.resolve("dump").toString(),
+                                            "--all-kinds=false",
                                             "--force"),
                                     environment)
                             .seconds();

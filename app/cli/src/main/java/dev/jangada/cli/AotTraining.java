@@ -88,7 +88,7 @@ public final class AotTraining {
             // The second one reuses the objects of the first.
             backUpEtcd(terminal, settings, snapshot);
             backUpEtcd(terminal, settings, snapshot);
-            run(terminal, "dump", dump, "--all-kinds", "--kubeconfig", kubeconfig);
+            run(terminal, "dump", dump, "--kubeconfig", kubeconfig);
             run(
                     terminal,
                     "diff",

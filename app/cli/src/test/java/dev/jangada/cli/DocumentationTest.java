@@ -189,7 +189,7 @@ class DocumentationTest {
 
     /** The ClusterRoles of the page are enough for what it says, and the smaller one lacks nothing of its own. */
     @ParameterizedTest
-    @CsvSource({"jangada-capture,--all-kinds", "jangada-dump,--quiet"})
+    @CsvSource({"jangada-capture,--quiet", "jangada-dump,--all-kinds=false"})
     void theRolesSuffice(String role, String option, @TempDir Path dumps) throws IOException {
         String text = Files.readString(DOCS.resolve("en/permissions.md"));
         int name = text.indexOf("name: " + role + "\n");

@@ -120,12 +120,13 @@ class TroubledCommandsTest {
             assertThat(jangada(
                                     cluster.kubeconfig(),
                                     "dump",
+                                    "--all-kinds=false",
                                     folder.resolve("guide").toString())
                             .code())
                     .as("the guide's kinds, of which none can be there")
                     .isZero();
             Path dump = folder.resolve("dump");
-            CliResult dumped = jangada(cluster.kubeconfig(), "dump", "--all-kinds", dump.toString());
+            CliResult dumped = jangada(cluster.kubeconfig(), "dump", dump.toString());
             assertThat(dumped.code()).isEqualTo(3);
             assertThat(dumped.err())
                     .contains("nowhere.example/v1 could not be read")

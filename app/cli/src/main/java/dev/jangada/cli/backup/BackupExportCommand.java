@@ -6,7 +6,6 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.cli.common.OmittedKinds;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.etcd.client.SnapshotRecord;
 import dev.jangada.kube.dump.DumpOptions;
@@ -122,7 +121,7 @@ final class BackupExportCommand implements Callable<Integer> {
                 written.notes(Optional.empty()).forEach(terminal::warn);
                 terminal.paragraph(terminal.text(written.instruction()));
             } else if (dump != null) {
-                return dump(backups.objects(backup), backup.sourceName(), dump);
+                return dump(backups.objects(backup), dump);
             }
         }
         return ExitCode.DONE.code();
@@ -149,7 +148,7 @@ final class BackupExportCommand implements Callable<Integer> {
     private int moment(SourceName.StoredBackup name) {
         if (dump != null) {
             ObjectSource source = use.sources(jangada).open(name);
-            return dump(source, source.provenance().source(), dump);
+            return dump(source, dump);
         }
         if (etcd == null) {
             throw new Problem(ExitCode.USAGE, BackupCommandMessage.EXPORT_MOMENT_FORM, name);
@@ -175,7 +174,7 @@ final class BackupExportCommand implements Callable<Integer> {
         return ExitCode.DONE.code();
     }
 
-    private int dump(ObjectSource source, String name, Path directory) {
+    private int dump(ObjectSource source, Path directory) {
         Terminal terminal = jangada.terminal();
         try (source) {
             DumpResult result = Export.dump(
@@ -187,7 +186,6 @@ final class BackupExportCommand implements Callable<Integer> {
             jangada.warnIfOpenToOthers(directory);
             result.gaps().forEach(gap -> terminal.note(CommandMessage.GAP, gap.name(), gap.problem()));
             terminal.say(BackupCommandMessage.EXPORTED_DUMP, result.objects(), directory);
-            OmittedKinds.print(terminal, result, "jangada dump DIR --all-kinds --from " + name);
             return (result.complete() ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
         }
     }

@@ -5,7 +5,7 @@ import dev.jangada.kube.dump.DumpResult;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reports the kinds that a dump of the default kinds does not contain. */
+/** Reports the kinds that a dump of the basic kinds does not contain. */
 public final class OmittedKinds {
 
     /** So many kinds are named, because a cluster may have hundreds. */
@@ -13,12 +13,8 @@ public final class OmittedKinds {
 
     private OmittedKinds() {}
 
-    /**
-     * Prints one line, if kinds were omitted.
-     *
-     * @param remedy the option or command that includes them
-     */
-    public static void print(Terminal terminal, DumpResult result, String remedy) {
+    /** Prints one line, if kinds were omitted. */
+    public static void print(Terminal terminal, DumpResult result) {
         List<DumpResult.OmittedKind> kinds = result.omittedKinds();
         if (kinds.isEmpty()) {
             return;
@@ -31,7 +27,6 @@ public final class OmittedKinds {
         terminal.say(
                 shown == kinds.size() ? CommandMessage.NOT_IN_DUMP : CommandMessage.NOT_IN_DUMP_AND_MORE,
                 names,
-                remedy,
                 kinds.size() - shown);
     }
 }

@@ -69,8 +69,8 @@ public final class DumpCommand implements Callable<Integer> {
             completionCandidates = ScrubLevel.class)
     private SanitizeOptions.Level scrub = SanitizeOptions.Level.GUIDE;
 
-    @Option(names = "--all-kinds", descriptionKey = "dump.all-kinds")
-    private boolean allKinds;
+    @Option(names = "--all-kinds", fallbackValue = "true", descriptionKey = "dump.all-kinds")
+    private boolean allKinds = true;
 
     @Option(names = "--system-namespaces", descriptionKey = "dump.system-namespaces")
     private boolean systemNamespaces;
@@ -179,7 +179,7 @@ public final class DumpCommand implements Callable<Integer> {
                 .filter(count -> terminal.isVerbose() || !count.getKey().isRecreated())
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(count -> terminal.say(ObjectsMessage.DUMP_SKIPPED, skipped(count.getKey(), count.getValue())));
-        OmittedKinds.print(terminal, result, "--all-kinds");
+        OmittedKinds.print(terminal, result);
         result.keptAside().ifPresent(aside -> terminal.note(ObjectsMessage.DUMP_KEPT_ASIDE, aside));
         if (terminal.isVerbose() && scrub != SanitizeOptions.Level.NONE) {
             // kubectl asks what every kind is before it applies anything: of custom ones the definitions must be there.

@@ -102,7 +102,7 @@ class SelectionOptionsTest {
                         .err())
                 .contains("in version v1beta9. Available: v1");
         assertThat(jangada("get", "pods", "--from", before).err())
-                .contains("--all-kinds")
+                .contains("only the kinds that its dump.json lists")
                 .doesNotContain("nodes");
     }
 

@@ -66,7 +66,7 @@ class DumpAndDiffTest {
     @Order(1)
     void everyObjectOfTheGuidesKindsIsThereOnceAndNothingDiffers(@TempDir Path folder) throws IOException {
         Path dump = folder.resolve("dump");
-        CliResult ran = jangada(cluster.kubeconfig(), "dump", dump.toString(), "-o", "json");
+        CliResult ran = jangada(cluster.kubeconfig(), "dump", dump.toString(), "--all-kinds=false", "-o", "json");
         assertThat(ran.err()).isEmpty();
         assertThat(ran.code()).isZero();
         JsonNode told = Json.mapper().readTree(ran.out());
@@ -99,8 +99,7 @@ class DumpAndDiffTest {
     @Test
     void randomChangesAreFoundAndNothingElse(@TempDir Path folder) throws IOException {
         Path dump = folder.resolve("dump");
-        assertThat(jangada(cluster.kubeconfig(), "dump", dump.toString(), "--all-kinds")
-                        .code())
+        assertThat(jangada(cluster.kubeconfig(), "dump", dump.toString()).code())
                 .isZero();
         List<Mutation> mutations = Mutations.of(SharedWorkload.workload(), SharedWorkload.SEED, Mutations.SORTS);
         mutations.forEach(mutation -> mutation.apply(cluster.api()));
@@ -165,7 +164,8 @@ class DumpAndDiffTest {
     @Test
     void theFilesGoToAnEmptyClusterWithKubectlAlone(@TargetCluster ControlPlane target, @TempDir Path folder) {
         Path dump = folder.resolve("dump");
-        assertThat(jangada(cluster.kubeconfig(), "dump", dump.toString()).code())
+        assertThat(jangada(cluster.kubeconfig(), "dump", dump.toString(), "--all-kinds=false")
+                        .code())
                 .isZero();
         var files = DumpFiles.NAMES.stream()
                 .flatMap(file -> Stream.of("-f", dump.resolve(file).toString()))

@@ -11,6 +11,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.lab.Api;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,7 +67,7 @@ class DumpOptionsTest {
         spec.putArray("ports").addObject().put("port", 80).put("nodePort", NODE_PORT);
         api.post("/api/v1/namespaces/" + WorkloadFixtures.NAMESPACE + "/services", service);
 
-        usual = dump("usual", "--all-kinds");
+        usual = dump("usual");
     }
 
     @AfterAll
@@ -98,10 +99,11 @@ class DumpOptionsTest {
                 .noneMatch(key -> key.startsWith("Pod runs/done-"));
     }
 
-    /** Who believes that a dump without it has everything learns it from the dump, and from what compares it. */
+    /** A dump of the basic kinds names what it lacks, and so does a comparison with it. */
     @Test
     void allKinds() {
-        assertThat(run("guide").out()).contains("Kinds not in this dump: ", "To include all kinds: --all-kinds");
+        assertThat(run("guide", "--all-kinds=false").out())
+                .contains("Kinds not in this dump: ", "To include all kinds: --all-kinds");
         CliResult diff = CliResult.jangada(cluster.kubeconfig(), "diff", "dump:" + folder.resolve("guide"), "live");
         assertThat(diff.code()).as(diff.err()).isZero();
         assertThat(diff.out().lines().filter(line -> line.startsWith("  kinds that only live contains: ")))
@@ -110,6 +112,11 @@ class DumpOptionsTest {
                 .containsPattern("and \\d+ more")
                 .hasSizeLessThan(400);
         assertThat(run("whole", "--all-kinds").out()).contains("whole").doesNotContain("not in this dump");
+    }
+
+    @Test
+    void gitIgnoresADump() throws Exception {
+        assertThat(Files.readAllLines(folder.resolve("usual/.gitignore"))).contains("*");
     }
 
     @Test

@@ -89,7 +89,7 @@ class FaultsTest {
         Path kubeconfig = cluster.kubeconfig("viewer");
         cluster.kubectl("create", "clusterrolebinding", "viewer", "--clusterrole=view", "--user=viewer")
                 .orFail();
-        CliResult ran = jangada(kubeconfig, "dump", dump().toString());
+        CliResult ran = jangada(kubeconfig, "dump", dump().toString(), "--all-kinds=false");
         assertThat(ran.code()).isEqualTo(3);
         assertThat(ran.err()).contains("8 kinds could not be read", " secrets. The first error: ", "PARTIAL");
         assertThat(Json.mapper()

@@ -16,10 +16,13 @@ final class DumpFiles {
     static final String OBJECTS = "cluster-dump.json";
     static final String MANIFEST = "dump.json";
 
+    /** Keeps the Secrets of a dump out of a Git repository around it. */
+    static final String GITIGNORE = ".gitignore";
+
     /** The files that hold objects, in the order in which they are applied. */
     static final List<String> DATA = List.of(NODES, NAMESPACES, OBJECTS);
 
-    static final Set<String> ALL = Set.of(NODES, NAMESPACES, OBJECTS, MANIFEST);
+    static final Set<String> ALL = Set.of(NODES, NAMESPACES, OBJECTS, MANIFEST, GITIGNORE);
 
     static final GroupKind NODE = new GroupKind("", "Node");
     static final GroupKind NAMESPACE = new GroupKind("", "Namespace");

@@ -53,7 +53,7 @@ final class DumpKinds {
                         selection.exceptKinds());
     }
 
-    /** Whether a kind was requested by its name; then it is written even if it is not a default kind. */
+    /** Whether a kind was requested by its name; then it is written even if it is not a basic kind. */
     private static boolean isNamed(ResourceKind kind, Selection selection) {
         List<Glob> names = selection.kinds().stream().filter(Glob::isLiteral).toList();
         return !names.isEmpty() && Selection.ALL.withKinds(names, List.of()).wants(kind);

@@ -7,7 +7,7 @@ import dev.jangada.kube.model.Selection;
  * Options for writing a dump.
  *
  * @param sanitize which fields and objects are removed; level NONE removes nothing and ignores the other settings
- * @param allKinds whether to write all kinds instead of the default ones
+ * @param allKinds whether to write all kinds, or only the basic ones that kubectl applies in one pass
  * @param selection which objects of the source to write
  * @param parallelism the number of kinds to read in parallel, at least 1
  * @param force whether to replace an existing dump
@@ -22,8 +22,8 @@ public record DumpOptions(
         boolean force,
         boolean convert) {
 
-    /** The default kinds and removals, with four kinds in parallel. */
-    public static final DumpOptions DEFAULT = new DumpOptions(SanitizeOptions.GUIDE, false, Selection.ALL, 4, false);
+    /** All kinds and the default removals, with four kinds in parallel. */
+    public static final DumpOptions DEFAULT = new DumpOptions(SanitizeOptions.GUIDE, true, Selection.ALL, 4, false);
 
     public DumpOptions {
         sanitize = sanitize.level() == SanitizeOptions.Level.NONE ? SanitizeOptions.NONE : sanitize;

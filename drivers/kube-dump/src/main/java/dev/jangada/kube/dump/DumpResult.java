@@ -15,7 +15,7 @@ import java.util.Optional;
  * The result of writing a dump.
  *
  * @param kinds the covered kinds in order, including those without objects
- * @param omittedKinds kinds that have objects in the source but are not in the dump, because only the default kinds
+ * @param omittedKinds kinds that have objects in the source but are not in the dump, because only the basic kinds
  *     were requested
  * @param leftOut number of objects left out, by reason
  * @param gaps kinds that could not be read or have incomplete objects; if there are any, the dump is incomplete

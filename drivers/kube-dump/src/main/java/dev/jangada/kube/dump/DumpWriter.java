@@ -14,6 +14,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes dump directories: three files with objects, and {@code dump.json}.
+ * Writes dump directories: three files with objects, {@code dump.json} and {@code .gitignore}.
  *
  * <p>Several kinds are read in parallel into temporary files, which are then joined. Memory holds only a small entry
  * for each object. Two dumps of the same objects have identical files. The directory gets its final name when it is
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
 public final class DumpWriter {
 
     private static final int NAMED = 5;
+    private static final String IGNORE_ALL = "# A dump can contain Secrets in plain text.\n*\n";
 
     private final String tool;
     private final Clock clock;
@@ -70,6 +72,12 @@ public final class DumpWriter {
             throw new Problem(ExitCode.USAGE, DumpMessage.NO_KIND_SELECTED);
         }
         try (StagedDump staging = StagedDump.create(directory, options.force())) {
+            try {
+                // First, so that it also covers what a killed process leaves.
+                writeFile(staging, DumpFiles.GITIGNORE, IGNORE_ALL.getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException e) {
+                throw DumpWriteFailure.of(e, directory);
+            }
             var spools = new ConcurrentHashMap<GroupKind, KindSpool>();
             Capture capture = capture(source, kinds, options, staging, spools);
             if (capture.results().isEmpty() && !capture.complete()) {
@@ -84,7 +92,11 @@ public final class DumpWriter {
                 bytes = join(kinds, spools, new DumpedOwners(source, options, spools), staging, written);
                 leftOut = leftOut(spools);
                 gaps.addAll(partial(written));
-                writeManifest(staging, manifest(source, options, written, others, leftOut, gaps));
+                writeFile(
+                        staging,
+                        DumpFiles.MANIFEST,
+                        manifest(source, options, written, others, leftOut, gaps)
+                                .toJson());
             } catch (IOException e) {
                 throw DumpWriteFailure.of(e, directory);
             }
@@ -220,11 +232,11 @@ public final class DumpWriter {
                 source.coverage().limits());
     }
 
-    private static void writeManifest(StagedDump staging, DumpManifest manifest) throws IOException {
-        try (FileChannel file = StagedDump.newChannel(staging.directory().resolve(DumpFiles.MANIFEST))) {
-            var json = ByteBuffer.wrap(manifest.toJson());
-            while (json.hasRemaining()) {
-                file.write(json);
+    private static void writeFile(StagedDump staging, String name, byte[] content) throws IOException {
+        try (FileChannel file = StagedDump.newChannel(staging.directory().resolve(name))) {
+            var rest = ByteBuffer.wrap(content);
+            while (rest.hasRemaining()) {
+                file.write(rest);
             }
             file.force(true);
         }

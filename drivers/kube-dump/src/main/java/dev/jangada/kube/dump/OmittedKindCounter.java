@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the objects of kinds that a dump of the default kinds leaves out, so that users notice while the cluster still
+ * Counts the objects of kinds that a dump of the basic kinds leaves out, so that users notice while the cluster still
  * exists.
  */
 final class OmittedKindCounter {

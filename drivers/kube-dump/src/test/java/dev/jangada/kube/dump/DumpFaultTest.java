@@ -87,7 +87,8 @@ class DumpFaultTest {
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dump)))
                 .isEqualTo("rwx------");
-        assertThat(names(dump)).containsExactly("cluster-dump.json", "dump.json", "nodes.json", "ns.json");
+        assertThat(names(dump))
+                .containsExactly(".gitignore", "cluster-dump.json", "dump.json", "nodes.json", "ns.json");
         for (String name : names(dump)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dump.resolve(name))))
                     .isEqualTo("rw-------");
@@ -164,7 +165,8 @@ class DumpFaultTest {
                             "the cluster cannot be read (no permission).",
                             "the cluster cannot be read (no permission).");
         }
-        assertThat(names(dump)).containsExactly("cluster-dump.json", "dump.json", "nodes.json", "ns.json");
+        assertThat(names(dump))
+                .containsExactly(".gitignore", "cluster-dump.json", "dump.json", "nodes.json", "ns.json");
     }
 
     /** What another server serves, and does not say, is not one of the guide's kinds. */
@@ -268,7 +270,8 @@ class DumpFaultTest {
     }
 
     private DumpSource dumpOfTheGuidesKinds(FakeSource source) {
-        writer.write(source, directory.resolve("g"), DumpOptions.DEFAULT);
+        writer.write(
+                source, directory.resolve("g"), new DumpOptions(SanitizeOptions.GUIDE, false, Selection.ALL, 4, false));
         return DumpSource.open(directory.resolve("g"));
     }
 

@@ -147,7 +147,7 @@ class DumpOwnersTest {
         assertThat(differences(source)).isEmpty();
     }
 
-    /** Who believes that a dump of the default kinds has everything learns it here. */
+    /** Who believes that a dump of the basic kinds has everything learns it here. */
     @Test
     void theKindsThatAreNotInADumpAreNamed() throws IOException {
         FakeSource source = cluster()
@@ -156,7 +156,10 @@ class DumpOwnersTest {
                 .add(object("v1", "Event", "e", ""));
 
         DumpResult result = new DumpWriter("jangada test", Clock.systemUTC())
-                .write(source, directory.resolve("d"), DumpOptions.DEFAULT);
+                .write(
+                        source,
+                        directory.resolve("d"),
+                        new DumpOptions(SanitizeOptions.GUIDE, false, Selection.ALL, 4, false));
 
         assertThat(result.omittedKinds())
                 .extracting(other -> other.kind().kind() + " " + other.objects())
@@ -166,7 +169,7 @@ class DumpOwnersTest {
                         .path("otherKinds"))
                 .hasToString("[{\"apiVersion\":\"example.org/v1alpha2\",\"kind\":\"Widget\",\"objects\":2}]");
         assertThat(new DumpWriter("jangada test", Clock.systemUTC())
-                        .write(source, directory.resolve("all"), DumpOptions.DEFAULT.withAllKinds())
+                        .write(source, directory.resolve("all"), DumpOptions.DEFAULT)
                         .omittedKinds())
                 .isEmpty();
     }

@@ -100,7 +100,8 @@ class ReplacedDumpTest {
         Path old = result.keptAside().orElseThrow();
         assertThat(old.getFileName().toString()).startsWith(".d.old-");
         assertThat(objects(old)).isEqualTo(3);
-        assertThat(names(dump)).containsExactly("cluster-dump.json", "dump.json", "nodes.json", "ns.json");
+        assertThat(names(dump))
+                .containsExactly(".gitignore", "cluster-dump.json", "dump.json", "nodes.json", "ns.json");
         writer.write(source(1), dump, FORCE);
         assertThat(objects(old)).as("nobody sweeps an old dump").isEqualTo(3);
     }
