@@ -108,13 +108,19 @@ public record RestoreChoice(
                 other, namespaces, kinds, names, labels, release, extent, isStopped, hasNewVolumes, targetNamespace);
     }
 
-    /** Whether there is no target namespace, or exactly one namespace to restore into it. */
+    /** Whether there is no target namespace, or exactly one other namespace to restore into it. A pattern would not be mapped. */
     public boolean hasValidTarget() {
-        return targetNamespace.isEmpty() || namespaces.size() == 1;
+        return targetNamespace.isEmpty()
+                || (namespaces.size() == 1 && Glob.of(namespaces.getFirst()).isLiteral() && !isCopyOntoItself());
+    }
+
+    /** Whether the target namespace is a selected one, so that the copy would change its original. */
+    public boolean isCopyOntoItself() {
+        return namespaces.contains(targetNamespace);
     }
 
     private Map<String, String> mapping() {
-        return targetNamespace.isEmpty() || namespaces.contains(targetNamespace)
+        return targetNamespace.isEmpty()
                 ? Map.of()
                 : Map.of(namespaces.getFirst(), targetNamespace);
     }

@@ -151,12 +151,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                         p(RestorePageMessage.CHOOSE_HINT),
                         FindingList.clusterChange(known.value().flatMap(BackupList::clusterChange))),
                 deletions(format, known.value().orElseThrow(), from),
-                isNothing
-                        ? Note.WARN.alert(
-                                chosen.hasValidTarget()
-                                        ? RestorePageMessage.CHOOSE_SOMETHING
-                                        : RestorePageMessage.CHOOSE_ONE_NAMESPACE)
-                        : Html.NONE,
+                isNothing ? Note.WARN.alert(whyNotPlanned(chosen)) : Html.NONE,
                 form(
                         context,
                         RestoreAddress.choose(),
@@ -170,6 +165,13 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                                 " ",
                                 tag("span.quiet", RestorePageMessage.PLANNING_IS_SAFE))),
                 earlier(format));
+    }
+
+    private static RestorePageMessage whyNotPlanned(RestoreChoice chosen) {
+        if (chosen.isCopyOntoItself()) {
+            return RestorePageMessage.CHOOSE_OTHER_TARGET;
+        }
+        return chosen.hasValidTarget() ? RestorePageMessage.CHOOSE_SOMETHING : RestorePageMessage.CHOOSE_ONE_NAMESPACE;
     }
 
     /** The newest backup lacks what was deleted before it, so the comparison with it does not show that. */
