@@ -1,5 +1,7 @@
 package dev.jangada.server.jobs;
 
+import dev.jangada.problem.ExitCode;
+import java.time.Duration;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.operations.backup.CreateBackup;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates backups in the background, one at a time, as {@code jangada backup create} does. */
 public final class BackupJobs {
+
+    /** The same request within this time is a double click. */
+    private static final Duration REPEATED_WITHIN = Duration.ofSeconds(3);
 
     private final ClusterData data;
     private final AuditLog log;
@@ -104,12 +109,14 @@ public final class BackupJobs {
     private static final class BackupJob extends Job implements CreateProgress {
         private volatile @Nullable VolumeJob volumes;
         private final String user;
+        private final CreateBackup.Request request;
         private final AtomicLong objects = new AtomicLong();
         private volatile @Nullable Problem waiting;
         private volatile @Nullable CreatedBackup result;
 
-        BackupJob(String user, Instant begun) {
+        BackupJob(String user, CreateBackup.Request request, Instant begun) {
             super(begun);
+            this.request = request;
             this.user = user;
         }
 
@@ -137,19 +144,27 @@ public final class BackupJobs {
     }
 
     /**
-     * Starts a backup, unless one is running.
+     * Starts a backup.
      *
      * @param accepted the subjects of the holds that it ends
-     * @throws Problem if the audit log cannot be written
+     * @throws Problem if another one is running, or the audit log cannot be written
      */
     public synchronized void start(String user, List<String> tags, List<String> accepted) {
-        if (newest().filter(Activity::isRunning).isPresent()) {
-            return;
+        var request = new CreateBackup.Request(CreateBackup.Request.DEFAULT.inputs(), tags, false, false)
+                .withAccepted(accepted);
+        Instant now = data.clock().instant();
+        if (newest != null && newest.activity().isRunning()) {
+            if (newest.user.equals(user)
+                    && newest.request.equals(request)
+                    && newest.begun().plus(REPEATED_WITHIN).isAfter(now)) {
+                return;
+            }
+            throw new Problem(ExitCode.REFUSED, JobsMessage.BACKING_UP_ALREADY, newest.user);
         }
         log.add(user, "backup-started", accepted.isEmpty() ? Map.of() : Map.of("accept", String.join(",", accepted)));
-        var job = new BackupJob(user, data.clock().instant());
+        var job = new BackupJob(user, request, now);
         newest = job;
-        runner.start(job, "backup create", () -> run(job, tags, accepted), () -> {});
+        runner.start(job, "backup create", () -> run(job), () -> {});
     }
 
     /** The backup that was started last. */
@@ -157,11 +172,9 @@ public final class BackupJobs {
         return Optional.ofNullable(newest).map(BackupJob::activity);
     }
 
-    private void run(BackupJob job, List<String> tags, List<String> accepted) {
-        var request = new CreateBackup.Request(CreateBackup.Request.DEFAULT.inputs(), tags, false, false)
-                .withAccepted(accepted);
+    private void run(BackupJob job) {
         // Not the repository that the pages keep open: its index may list data that was pruned since.
-        try (CreateBackup backup = CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), request)) {
+        try (CreateBackup backup = CreateBackup.plan(data.cluster().withName(Optional.of(data.name())), job.request)) {
             var volumes = new VolumeJob();
             CreateBackup.Result result = backup.run(new CreateBackup.Listener() {
                 @Override

@@ -9,6 +9,7 @@ enum JobsMessage implements Message {
     NOT_RECORDED,
     TOO_MANY,
     VERIFYING_ANOTHER,
+    BACKING_UP_ALREADY,
     BUG,
     DRILL_NOT_RECORDED
 }

@@ -1,5 +1,9 @@
 package dev.jangada.server.pages;
 
+import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Fault;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.yaml.KubeYaml;
@@ -35,6 +39,42 @@ class OverviewTest {
         return page.replaceFirst("(?s).*?<h1[^>]*>(.*?)</h1>.*", "$1")
                 .replaceAll("<[^>]*>", "")
                 .strip();
+    }
+
+    @Test
+    void aSecondBackupIsRefusedWhileOneRuns(@SourceCluster ControlPlane cluster, @TempDir Path folder) throws Exception {
+        var isRefused = new CountDownLatch(1);
+        try (FaultProxy proxy = FaultProxy.before(cluster)) {
+            SampleCluster sample = SampleCluster.of(folder, proxy.kubeconfig());
+            Files.writeString(folder.resolve("jangada.yaml"), """
+                cluster: {name: production}
+                repository: {url: ./repository, passwordFile: ./passphrase, cache: none}
+                selection: {includeNamespaces: [default], includeKinds: [configmaps]}
+                """);
+            try (PageServer server = PageServer.start(0, sample.changeable(), (_, link) -> links.add(link));
+                    var browser = new BrowserSession(server.address())) {
+                browser.get(links.getLast());
+                String key = "key=" + BrowserSession.formKey(browser.get("/backups/create").body());
+                proxy.inject(_ -> {
+                    try {
+                        var _ = isRefused.await(2, TimeUnit.MINUTES);
+                    } catch (InterruptedException ended) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return Fault.NONE;
+                });
+                assertThat(browser.post("/backups/create", key).statusCode()).isEqualTo(303);
+
+                var second = browser.post("/backups/create", key + "&tag=before-upgrade");
+
+                isRefused.countDown();
+                assertThat(second.statusCode()).isEqualTo(409);
+                assertThat(second.body()).contains("Your backup was not started");
+                assertThat(browser.get("/backups/create?started=1").body()).contains("was created");
+                browser.post("/backups/create", key + "&tag=before-upgrade");
+                assertThat(browser.get("/backups/create?started=1").body()).contains("retention keeps it");
+            }
+        }
     }
 
     @Test
