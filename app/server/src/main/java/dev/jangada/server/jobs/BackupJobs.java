@@ -1,10 +1,9 @@
 package dev.jangada.server.jobs;
 
-import dev.jangada.problem.ExitCode;
-import java.time.Duration;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ClusterData;
@@ -12,6 +11,7 @@ import dev.jangada.server.login.AuditLog;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -120,9 +120,7 @@ public record RestoreChoice(
     }
 
     private Map<String, String> mapping() {
-        return targetNamespace.isEmpty()
-                ? Map.of()
-                : Map.of(namespaces.getFirst(), targetNamespace);
+        return targetNamespace.isEmpty() ? Map.of() : Map.of(namespaces.getFirst(), targetNamespace);
     }
 
     /** Whether anything narrows it down; if not, it would be the whole cluster. */

@@ -1,5 +1,6 @@
 package dev.jangada.server.jobs;
 
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Plan;
@@ -11,6 +12,10 @@ import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSteps;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ApplyRestore;
 import dev.jangada.operations.restore.PlannedRestore;
@@ -163,6 +168,36 @@ public final class RestoreJobs {
     /** Checks whether the workloads and PVCs of a restore work now. */
     public ReadinessResult readiness(RestoreReport report) {
         return ReadinessResult.of(report, () -> data.sources().openLive(SourceName.Live.CURRENT));
+    }
+
+    /**
+     * The workloads that are stopped now, because they wait for the volume data of a restore.
+     *
+     * @throws Problem if the cluster cannot be read
+     */
+    public List<ObjectKey> stoppedForData(Plan plan) {
+        var pvcs = new ArrayList<ObjectKey>();
+        plan.entries((entry, _) -> {
+            if (entry.has(ConsequenceType.STOPPED_FOR_DATA)) {
+                pvcs.add(entry.target());
+            }
+        });
+        if (pvcs.isEmpty()) {
+            return List.of();
+        }
+        try (LiveSource live = data.sources().openLive(SourceName.Live.CURRENT)) {
+            plan.header().requireTarget(live);
+            return pvcs.stream()
+                    .flatMap(pvc -> VolumeUsers.of(live, pvc).stopped().stream())
+                    .map(KubeObject::key)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /** Whether confirming a plan has an effect. An undo without writes still ends an interrupted restore. */
+    public boolean hasEffect(Plan plan) {
+        return plan.header().writes() > 0 || restores.undoesUnfinished(plan);
     }
 
     /**

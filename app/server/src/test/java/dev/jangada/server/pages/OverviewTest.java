@@ -1,21 +1,21 @@
 package dev.jangada.server.pages;
 
-import dev.jangada.lab.fault.FaultProxy;
-import dev.jangada.lab.fault.Fault;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Lab;
 import dev.jangada.lab.SourceCluster;
+import dev.jangada.lab.fault.Fault;
+import dev.jangada.lab.fault.FaultProxy;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,7 +42,8 @@ class OverviewTest {
     }
 
     @Test
-    void aSecondBackupIsRefusedWhileOneRuns(@SourceCluster ControlPlane cluster, @TempDir Path folder) throws Exception {
+    void aSecondBackupIsRefusedWhileOneRuns(@SourceCluster ControlPlane cluster, @TempDir Path folder)
+            throws Exception {
         var isRefused = new CountDownLatch(1);
         try (FaultProxy proxy = FaultProxy.before(cluster)) {
             SampleCluster sample = SampleCluster.of(folder, proxy.kubeconfig());
@@ -54,7 +55,8 @@ class OverviewTest {
             try (PageServer server = PageServer.start(0, sample.changeable(), (_, link) -> links.add(link));
                     var browser = new BrowserSession(server.address())) {
                 browser.get(links.getLast());
-                String key = "key=" + BrowserSession.formKey(browser.get("/backups/create").body());
+                String key = "key="
+                        + BrowserSession.formKey(browser.get("/backups/create").body());
                 proxy.inject(_ -> {
                     try {
                         var _ = isRefused.await(2, TimeUnit.MINUTES);

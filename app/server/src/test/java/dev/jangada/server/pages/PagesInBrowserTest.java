@@ -341,9 +341,11 @@ class PagesInBrowserTest {
             String from = page.replaceFirst("(?s).*?value=\"(backup:[0-9a-f]+)\".*", "$1");
             assertThat(browser.post("/restore", key + "&from=" + from).body())
                     .contains("choose at least one namespace");
-            assertThat(browser.post("/restore", key + "&ns.shop=1&into=shop&from=" + from).body())
+            assertThat(browser.post("/restore", key + "&ns.shop=1&into=shop&from=" + from)
+                            .body())
                     .contains("the target namespace is the original");
-            assertThat(browser.post("/restore", key + "&namespace=sho*&into=copy&from=" + from).body())
+            assertThat(browser.post("/restore", key + "&namespace=sho*&into=copy&from=" + from)
+                            .body())
                     .contains("select exactly one namespace");
             String plan = browser.post("/restore", key + "&ns.shop=1&from=" + from)
                     .headers()

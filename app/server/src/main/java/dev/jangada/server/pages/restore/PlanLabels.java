@@ -83,7 +83,7 @@ final class PlanLabels {
         add(deeds, format, RestorePageMessage.DELETE_N, header.count(Action.DELETE));
         add(deeds, format, RestorePageMessage.CHANGE_N, header.count(Action.CHANGE));
         add(deeds, format, RestorePageMessage.CREATE_N, header.count(Action.CREATE));
-        return String.join(", ", deeds);
+        return deeds.isEmpty() ? format.text(RestorePageMessage.GIVE_UP) : String.join(", ", deeds);
     }
 
     private static void add(List<String> deeds, LocaleFormat format, RestorePageMessage deed, long number) {

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The second step: what would be done, object by object. What is unticked stays as it is. */
-record PlanPage(ClusterData data) {
+record PlanPage(ClusterData data, RestoreJobs jobs) {
 
     private static final String SHOWN = "shown";
     private static final String ENTRY = "entry.";
@@ -53,9 +53,13 @@ record PlanPage(ClusterData data) {
         LocaleFormat format = context.format();
         PlanHeader header = plan.header();
         PlanContents contents = PlanContents.of(plan);
-        boolean isReady = header.writes() > 0 && header.obstacles().isEmpty();
+        boolean hasEffect = jobs.hasEffect(plan);
+        boolean isReady = hasEffect && header.obstacles().isEmpty();
         boolean isVolume = header.overwritesData();
-        Html title = title(format, header, contents);
+        boolean canDeselect = isReady && header.writes() > 0 && !isVolume;
+        Html title = hasEffect
+                ? text(RestorePageMessage.PLAN_TITLE, PlanLabels.deeds(format, header))
+                : titleOfEmpty(header, contents);
         return Page.of(
                 title,
                 Section.RESTORE,
@@ -76,7 +80,7 @@ record PlanPage(ClusterData data) {
                         context,
                         RestoreAddress.of(stage.id(), RestoreAddress.SELECT),
                         hidden(SHOWN, shown(contents)),
-                        when(isReady && !isVolume, p(RestorePageMessage.UNTICK)),
+                        when(canDeselect, p(RestorePageMessage.UNTICK)),
                         actionSheet(format, header, contents, Action.DELETE, RestorePageMessage.ARE_DELETED),
                         actionSheet(format, header, contents, Action.CHANGE, RestorePageMessage.ARE_CHANGED),
                         actionSheet(format, header, contents, Action.CREATE, RestorePageMessage.ARE_CREATED),
@@ -88,7 +92,9 @@ record PlanPage(ClusterData data) {
                                         ? Html.all(
                                                 next("button.main", "confirm", RestorePageMessage.CONTINUE),
                                                 " ",
-                                                when(!isVolume, next("button", "plan", RestorePageMessage.UPDATE_PLAN)),
+                                                when(
+                                                        canDeselect,
+                                                        next("button", "plan", RestorePageMessage.UPDATE_PLAN)),
                                                 " ")
                                         : Html.NONE,
                                 link(
@@ -131,10 +137,7 @@ record PlanPage(ClusterData data) {
         return when(!notes.isEmpty(), Note.PLAIN.section("notes", RestorePageMessage.NOTES, notes));
     }
 
-    private static Html title(LocaleFormat format, PlanHeader header, PlanContents contents) {
-        if (header.writes() > 0) {
-            return text(RestorePageMessage.PLAN_TITLE, PlanLabels.deeds(format, header));
-        }
+    private static Html titleOfEmpty(PlanHeader header, PlanContents contents) {
         if (contents.leftAlone() > 0 && header.count(Action.CANNOT) == 0) {
             return text(RestorePageMessage.NOTHING_MISSING, contents.leftAlone());
         }
@@ -296,7 +299,7 @@ record PlanPage(ClusterData data) {
     }
 
     /** Takes out of the plan what was unticked, and returns the next page. */
-    Address select(RestoreJobs jobs, String id, Form form, boolean mayRestore) {
+    Address select(String id, Form form, boolean mayRestore) {
         Set<Integer> unticked = Stream.of(form.field(SHOWN).split(" "))
                 .filter(number ->
                         number.matches("\\d{1,9}") && form.field(ENTRY + number).isEmpty())

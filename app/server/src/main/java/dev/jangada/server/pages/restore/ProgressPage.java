@@ -5,6 +5,8 @@ import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
+import dev.jangada.kube.cluster.restore.PlanHeader;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreSteps;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
@@ -67,7 +69,9 @@ record ProgressPage(ClusterData data) {
                         StatePages.whenOffline(
                                 RestorePageMessage.MAY_HAVE_STOPPED, data.commandLine("restore", "resume", stage.id())),
                         live(format, stage, restore),
-                        stage.activity().isPresent() && context.may(Role.RESTORE) ? stop(context, stage) : Html.NONE,
+                        stage.activity().isPresent() && context.may(Role.RESTORE)
+                                ? stop(context, stage, restore.header())
+                                : Html.NONE,
                         refresh(context),
                         command(data.commandLine("restore", "report", stage.id())))
                 .unfinished();
@@ -111,11 +115,14 @@ record ProgressPage(ClusterData data) {
                 StepTable.of(format, restore, steps, true));
     }
 
-    private static Html stop(PageContext context, RestoreStage stage) {
+    private static Html stop(PageContext context, RestoreStage stage, PlanHeader header) {
         return Note.PLAIN.section(
                 "stop",
                 RestorePageMessage.SAFE_TO_STOP,
-                p(RestorePageMessage.SAFE_TO_STOP_HINT),
+                p(
+                        header.options().has(RestoreFlag.VOLUME_DATA)
+                                ? RestorePageMessage.SAFE_TO_STOP_DATA
+                                : RestorePageMessage.SAFE_TO_STOP_HINT),
                 buttonForm(
                         context,
                         RestoreAddress.of(stage.id(), RestoreAddress.STOP),

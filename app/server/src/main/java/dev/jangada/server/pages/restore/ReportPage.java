@@ -10,9 +10,11 @@ import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.DataResult;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.PlanHeader;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSteps;
 import dev.jangada.kube.cluster.restore.readiness.Readiness;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.source.SourceName;
@@ -27,6 +29,7 @@ import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.Sentences;
+import dev.jangada.server.frame.StatePages;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.jobs.RestoreJobs;
 import dev.jangada.server.jobs.RestoreStage;
@@ -64,6 +67,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                 && report.ended()
                         .filter(ended -> ended.plus(WATCH_READINESS).isAfter(format.now()))
                         .isPresent();
+        DataResult volumes = DataResult.of(report);
         Page page = Page.of(
                 title,
                 Section.RESTORE,
@@ -71,14 +75,15 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                         RestoreStep.REPORT.among(format),
                         mark.headline(title),
                         about(format, report),
-                        when(report.ended().isEmpty(), p(RestorePageMessage.STOPPED_HINT))),
+                        when(report.ended().isEmpty() && volumes.waiting() == 0, p(RestorePageMessage.STOPPED_HINT))),
+                report.complete() ? Html.NONE : StatePages.part(RestorePageMessage.DOWN_UNKNOWN, () -> down(report)),
                 stage.problem()
                         .map(problem -> Note.BAD.section(
                                 "problem",
                                 report.ended().isEmpty() ? RestorePageMessage.WHY_STOPPED : RestorePageMessage.ALSO,
                                 Sentences.paragraph(problem))),
                 failures(format, report),
-                volumeData(format, DataResult.of(report)),
+                volumeData(format, volumes),
                 retry(context, stage, report),
                 report.ended().isPresent() ? Html.NONE : steps(format, stage),
                 readiness(
@@ -117,6 +122,17 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                 PlanLabels.cluster(data, header),
                 format.moment(report.began().orElse(header.created())),
                 PlanLabels.source(format, data, header)));
+    }
+
+    private Html down(RestoreReport report) {
+        List<ObjectKey> stopped = jobs.stoppedForData(report.plan());
+        return when(
+                !stopped.isEmpty(),
+                Note.BAD.section(
+                        "down",
+                        RestorePageMessage.DOWN,
+                        p(RestorePageMessage.DOWN_HINT),
+                        bullets(stopped, PlanLabels::object)));
     }
 
     private static Html volumeData(LocaleFormat format, DataResult data) {
@@ -318,8 +334,12 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                                     .with("namespace", only == null ? "" : only),
                             RestorePageMessage.COMPARE)));
         }
-        if (report.count(Outcome.CREATED) + report.count(Outcome.CHANGED) + report.count(Outcome.DELETED) > 0
-                && !consequences.rulesOutUndo()) {
+        // An unfinished entry can have stopped workloads, and left a helper Pod or a temporary PVC.
+        boolean mayHaveChanged =
+                report.count(Outcome.CREATED) + report.count(Outcome.CHANGED) + report.count(Outcome.DELETED) > 0
+                        || report.ended().isEmpty()
+                        || (header.options().has(RestoreFlag.VOLUME_DATA) && report.isWorthResuming());
+        if (mayHaveChanged && !consequences.rulesOutUndo()) {
             items.add(item(
                     RestorePageMessage.UNDO_HINT,
                     actionButton(context, stage, RestoreAddress.UNDO, "button", RestorePageMessage.PLAN_UNDO)));

@@ -45,7 +45,7 @@ public final class RestorePages implements PageHandler, FormHandler {
     public RestorePages(ClusterData data, RestoreJobs jobs) {
         this.jobs = jobs;
         this.choose = new ChoosePage(data, jobs);
-        this.plan = new PlanPage(data);
+        this.plan = new PlanPage(data, jobs);
         this.confirm = new ConfirmPage(data);
         this.progress = new ProgressPage(data);
         this.report = new ReportPage(data, jobs);
@@ -119,7 +119,7 @@ public final class RestorePages implements PageHandler, FormHandler {
         String id = stage.id();
         return switch (path.getLast()) {
             case RestoreAddress.SELECT ->
-                Optional.of(new FormAnswer.GoTo(plan.select(jobs, id, form, context.may(Role.RESTORE))));
+                Optional.of(new FormAnswer.GoTo(plan.select(id, form, context.may(Role.RESTORE))));
             // A plan of its own, which asks again before it changes anything.
             case RestoreAddress.UNDO -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planUndo(id))));
             case RestoreAddress.START -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id))));

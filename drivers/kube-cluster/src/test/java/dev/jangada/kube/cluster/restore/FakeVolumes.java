@@ -37,6 +37,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
     volatile Runnable whileWriting = () -> {};
 
     volatile Runnable whileConnecting = () -> {};
+    volatile Runnable whileSaving = () -> {};
     volatile Runnable whileSavingAhead = () -> {};
 
     /** Sees each helper Pod with the first of its PVCs, and may change it. */
@@ -116,6 +117,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
 
             @Override
             public StoredData save(StoredData replacement, List<String> paths, Progress progress) {
+                whileSaving.run();
                 return stored(contents.getOrDefault(place, ""));
             }
 

@@ -410,6 +410,41 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
+    void anInterruptBeforeTheWriteStartsTheWorkloadsAgain() {
+        String volume = application("halt");
+        Plan plan = planOverwrite("halt");
+        Thread restore = Thread.currentThread();
+        files.whileSaving = () -> {
+            assertThat(api.get(setPath("halt")).at("/spec/replicas").asInt()).isZero();
+            restore.interrupt();
+            Backoff.sleep(TIMEOUT);
+        };
+
+        assertThatThrownBy(() -> apply(plan, live)).matches(Interruption::caused);
+
+        assertThat(Thread.interrupted()).isTrue();
+        awaitRunning("halt", 1);
+        assertThat(names("halt", "pods")).containsExactly("db-0");
+        assertThat(files.contents).containsEntry(volume, CURRENT);
+
+        files.whileSaving = () -> {};
+        files.whileWriting = () -> {
+            restore.interrupt();
+            Backoff.sleep(TIMEOUT);
+        };
+        assertThatThrownBy(() -> apply(plan, live)).matches(Interruption::caused);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(api.get(setPath("halt")).at("/spec/replicas").asInt())
+                .as("on incomplete data")
+                .isZero();
+
+        files.whileWriting = () -> {};
+        assertThat(apply(plan, live).failures()).isEmpty();
+        assertThat(files.contents).containsEntry(volume, FakeVolumes.BACKED_UP);
+        awaitRunning("halt", 1);
+    }
+
+    @Test
     void anErrorBeforeTheStopLeavesOnlyTheApplication() {
         application("error");
         var error = new IllegalStateException("no space for the cache");

@@ -1,5 +1,6 @@
 package dev.jangada.kube.cluster.restore.data;
 
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.EntryResult;
 import dev.jangada.kube.cluster.restore.Plan.Numbered;
 import dev.jangada.kube.cluster.restore.PlanEntry;
@@ -36,8 +37,27 @@ public final class SetOverwriter {
                 .toList();
     }
 
-    /** Does the work, and returns the results of the entries. If one fails, all do. */
+    /**
+     * Does the work, and returns the results of the entries. If one fails, all do. After an interrupt, the workloads stay stopped only if
+     * their data is incomplete.
+     */
     public List<EntryResult> run() {
+        try {
+            return stopWriteAndStart();
+        } catch (RuntimeException e) {
+            if (Interruption.caused(e)) {
+                cleanUp(e, () -> {
+                    if (volumes.stream().allMatch(VolumeOverwriter::isUsable)) {
+                        volumes.forEach(VolumeOverwriter::dropHelper);
+                        volumes.forEach(VolumeOverwriter::giveBack);
+                    }
+                });
+            }
+            throw e;
+        }
+    }
+
+    private List<EntryResult> stopWriteAndStart() {
         overwrite(volumes.stream().filter(VolumeOverwriter::isPending).toList());
         untilFailure(volumes, VolumeOverwriter::markComplete);
         boolean hasFailed = !failures.isEmpty();
@@ -92,16 +112,21 @@ public final class SetOverwriter {
             }
         } catch (RuntimeException e) {
             // The applications still run, and a helper Pod would keep their disks on its node.
-            boolean isInterrupted = Thread.interrupted();
-            try {
-                pending.forEach(VolumeOverwriter::dropHelper);
-            } catch (RuntimeException second) {
-                e.addSuppressed(second);
-            }
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+            cleanUp(e, () -> pending.forEach(VolumeOverwriter::dropHelper));
             throw e;
+        }
+    }
+
+    /** An interrupted thread could send no requests. */
+    private static void cleanUp(RuntimeException cause, Runnable work) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            work.run();
+        } catch (RuntimeException second) {
+            cause.addSuppressed(second);
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -188,6 +188,23 @@ final class VolumeOverwriter {
         return DataMarks.incompleteSince(pvc()).isEmpty();
     }
 
+    /** Whether its files are whole, and no write to them may be under way. */
+    boolean isUsable() {
+        return isComplete()
+                && !isTakenOver()
+                && !(isPending()
+                        && run.journal
+                                .progress()
+                                .dataStep(number, DataStep.WRITING)
+                                .isPresent());
+    }
+
+    /** Starts the workloads that were stopped for a write that will not happen. */
+    void giveBack() {
+        users = VolumeUsers.of(cluster, key);
+        start();
+    }
+
     boolean savesAhead() {
         return ownHelper.isStarted() && data.savesCurrent() && allPodsRun();
     }

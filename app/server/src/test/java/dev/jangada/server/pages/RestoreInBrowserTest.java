@@ -1,0 +1,227 @@
+package dev.jangada.server.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.kube.cluster.KubeconfigContext;
+import dev.jangada.kube.cluster.LiveCluster;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlanEntry;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.Reason;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreListener;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.kube.cluster.restore.StoredData;
+import dev.jangada.kube.cluster.restore.VolumeBackups;
+import dev.jangada.kube.cluster.restore.apply.Applier;
+import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.compare.Converter;
+import dev.jangada.kube.model.transform.Transform;
+import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.Lab;
+import dev.jangada.lab.LabException;
+import dev.jangada.lab.SourceCluster;
+import dev.jangada.lab.Wait;
+import dev.jangada.server.browser.Chromium;
+import dev.jangada.server.browser.Tab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores that could leave an application stopped or without its data. The cluster has no nodes, so no Pod runs. */
+@Lab
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RestoreInBrowserTest {
+
+    private static final String APPLICATION = """
+        apiVersion: v1
+        kind: Namespace
+        metadata: {name: NAME}
+        ---
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata: {name: NAME}
+        spec:
+          capacity: {storage: 1Gi}
+          accessModes: [ReadWriteOnce]
+          csi: {driver: disk.example.com, volumeHandle: NAME}
+          claimRef: {namespace: NAME, name: data-db-0}
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data-db-0, namespace: NAME}
+        spec: {accessModes: [ReadWriteOnce], storageClassName: "", volumeName: NAME, resources: {requests: {storage: 1Gi}}}
+        ---
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: banner, namespace: NAME}
+        ---
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: db, namespace: NAME}
+        spec:
+          selector: {matchLabels: {app: db}}
+          template:
+            metadata: {labels: {app: db}}
+            spec: {containers: [{name: db, image: db}]}
+          volumeClaimTemplates:
+          - metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """;
+
+    private final List<String> links = new CopyOnWriteArrayList<>();
+    private final ControlPlane cluster;
+    private Path folder;
+    private SampleCluster sample;
+    private PageServer server;
+    private Chromium browser;
+    private Tab tab;
+
+    RestoreInBrowserTest(@SourceCluster ControlPlane cluster) {
+        this.cluster = cluster;
+    }
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        sample = SampleCluster.of(folder, cluster.kubeconfig());
+        // Other tests create and delete objects in the same cluster.
+        Files.writeString(folder.resolve("jangada.yaml"), """
+            cluster: {name: production}
+            repository: {url: ./repository, passwordFile: ./passphrase, cache: none}
+            selection: {includeNamespaces: [ledger-*]}
+            """);
+        server = PageServer.start(0, sample.changeable(), (_, link) -> links.add(link));
+        browser = Chromium.start(folder.resolve("profile"));
+        tab = browser.open();
+        tab.open(links.getLast());
+        tab.await("Overview");
+    }
+
+    @AfterAll
+    void stop() {
+        browser.close();
+        server.close();
+    }
+
+    private void install(String namespace) throws IOException {
+        Path file = Files.writeString(folder.resolve("application.yaml"), APPLICATION.replace("NAME", namespace));
+        cluster.kubectl("apply", "-f", file.toString()).orFail();
+        Wait.until(
+                Duration.ofMinutes(1),
+                () -> get(namespace, "pvc/data-db-0", ".status.phase").equals("Bound")
+                        && !get(namespace, "pod/db-0", ".metadata.name").isEmpty(),
+                () -> new LabException("no Pod or bound PVC in " + namespace));
+    }
+
+    private String get(String namespace, String object, String field) {
+        return cluster.kubectl("get", "-n", namespace, object, "--ignore-not-found", "-o", "jsonpath={" + field + "}")
+                .orFail()
+                .strip();
+    }
+
+    private void click(String words) {
+        tab.click(words);
+        tab.awaitFinished();
+    }
+
+    private void look(String name) throws IOException {
+        Looks.inBothLanguages(
+                tab, tab.run("location.origin + location.pathname").asText() + "?", name);
+    }
+
+    @Test
+    void aVolumeRestoreThatEndsEarlyNamesItsStoppedWorkloadsAndCanBeUndone() throws IOException {
+        install("ledger-down");
+        String crashed = overwriteUntilTheStop("ledger-down", new IllegalStateException("the server crashes"));
+        assertThat(get("ledger-down", "statefulset/db", ".spec.replicas")).isEqualTo("0");
+
+        tab.open(server.address() + "/restore/" + crashed);
+        assertThat(tab.text()).contains("These workloads are stopped", "StatefulSet ledger-down/db");
+        look("volume-restore-down");
+        click("Plan undo");
+        click("Continue to confirm");
+        click("In production: change 1");
+
+        assertThat(get("ledger-down", "statefulset/db", ".spec.replicas")).isEqualTo("1");
+    }
+
+    @Test
+    void aStoppedVolumeRestoreStartsItsWorkloadsAgainAndCanBeEnded() throws IOException {
+        install("ledger-up");
+        String stopped = overwriteUntilTheStop("ledger-up", new CancellationException());
+        assertThat(get("ledger-up", "statefulset/db", ".spec.replicas")).isEqualTo("1");
+
+        tab.open(server.address() + "/restore/" + stopped);
+        assertThat(tab.text()).doesNotContain("These workloads are stopped");
+        click("Plan undo");
+        look("volume-restore-end");
+        click("Continue to confirm");
+        click("In production: end the interrupted restore");
+
+        tab.open(server.address() + "/restore/" + stopped);
+        assertThat(tab.heading()).isEqualTo("This restore was undone");
+    }
+
+    /** Applies an overwrite until it waits for the Pod to stop. Its files are a stand-in, because it does not get to them. */
+    private String overwriteUntilTheStop(String namespace, RuntimeException end) {
+        var pvc = new ObjectKey(RestoredKinds.PVC, namespace, "data-db-0");
+        var backups = new VolumeBackups() {
+            @Override
+            public Optional<StoredData> find(ObjectKey key) {
+                return Optional.of(new StoredData("0123abcd", Instant.now(), 1000, "live", false));
+            }
+
+            @Override
+            public List<Reason> notes(List<PlanEntry> entries) {
+                return List.of();
+            }
+
+            @Override
+            public Optional<Reason> obstacle() {
+                return Optional.empty();
+            }
+        };
+        var listener = new RestoreListener() {
+            @Override
+            public void onWait(Reason what) {
+                throw end;
+            }
+        };
+        Restores restores = sample.changeable().unattended().restores();
+        RestoreFolder restore = restores.create();
+        try (LiveSource live = LiveCluster.open(
+                new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"),
+                Duration.ofMinutes(1))) {
+            var data = new PlannedData(PlannedData.Use.OVERWRITE, backups.find(pvc), List.of(), true);
+            Plan plan = new OverwritePlanner(live, restores.key())
+                    .plan(
+                            restore,
+                            "backup:0123abcd",
+                            List.of(new OverwritePlanner.Overwrite(pvc, pvc, data)),
+                            List.of(),
+                            backups);
+            var applier = new Applier(
+                    plan, restore, live, live, Converter.NONE, Transform.NONE, restores.key(), Duration.ZERO, listener);
+            assertThatThrownBy(applier::run).isSameAs(end);
+        }
+        return restore.id();
+    }
+}
