@@ -158,6 +158,7 @@ final class MoveTest {
             user.must("jangada backup create --cluster " + cluster);
             assertThat(user.run("jangada status --cluster " + cluster).stdout())
                     .doesNotContain("lacks its earlier files", "interrupted");
+            assertThat(user.must("jangada backup list --cluster " + cluster)).doesNotContain("in use");
         }
     }
 

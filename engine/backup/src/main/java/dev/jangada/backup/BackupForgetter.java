@@ -5,6 +5,7 @@ import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.KeepList;
@@ -37,16 +38,23 @@ public final class BackupForgetter {
 
     private final Repository repository;
     private final Function<String, ChangeLog> logs;
+    private final List<SourceUse> unstored;
 
     /** Works on an open repository; the caller closes it. */
     public BackupForgetter(Repository repository) {
-        this(repository, cluster -> ChangeLog.open(repository, cluster));
+        this(repository, cluster -> ChangeLog.open(repository, cluster), List.of());
     }
 
-    /** @param logs supplies the change log of a cluster, for a caller that has opened it already */
-    public BackupForgetter(Repository repository, Function<String, ChangeLog> logs) {
+    /**
+     * Plans with what only the caller knows.
+     *
+     * @param logs supplies the change log of a cluster, for a caller that has opened it already
+     * @param unstored the uses that this machine could not store in the repository
+     */
+    public BackupForgetter(Repository repository, Function<String, ChangeLog> logs, List<SourceUse> unstored) {
         this.repository = repository;
         this.logs = logs;
+        this.unstored = List.copyOf(unstored);
     }
 
     /**
@@ -65,7 +73,7 @@ public final class BackupForgetter {
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
-        var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), cluster, now);
+        var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), cluster, now, unstored);
         List<ChangeBases> bases = ChangeLog.clusters(repository, snapshots).stream()
                 .filter(name -> cluster.isEmpty() || name.equals(cluster.get()))
                 .map(name -> ChangeBases.of(
@@ -87,7 +95,8 @@ public final class BackupForgetter {
      */
     public RetentionPlan plan(Collection<Backup> named, boolean evenTheLast, Instant now) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
-        var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), Optional.empty(), now);
+        var rules =
+                new KeepRules(repository, snapshots, repository.snapshots().savedAt(), Optional.empty(), now, unstored);
         Set<String> ids = named.stream().map(backup -> backup.id().toString()).collect(Collectors.toSet());
         KeepList list = KeepList.EMPTY;
         // With force, no hold or change log is read, so that a damaged one cannot prevent the removal.
@@ -105,9 +114,13 @@ public final class BackupForgetter {
 
     private static void requireNotPinned(Map<Id, Snapshot> snapshots, Set<Id> removed, Instant now) {
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.empty()), TrustedTime.at(now));
+        List<SourceUse> uses =
+                evidence.uses().stream().filter(use -> use.isActive(now)).toList();
         for (Backup backup : Backups.among(snapshots, Optional.empty())) {
             if (removed.contains(backup.id())) {
-                for (KeepList.Entry pin : KeepRules.pinned(evidence, List.of(backup), now, now)) {
+                var entries = new ArrayList<>(KeepRules.pinned(evidence, List.of(backup), now, now));
+                entries.addAll(KeepRules.inUse(uses, List.of(backup)));
+                for (KeepList.Entry pin : entries) {
                     if (pin.refusesById()) {
                         throw Refusal.of(pin, backup.cluster());
                     }
@@ -130,7 +143,7 @@ public final class BackupForgetter {
     /**
      * Executes a plan, as {@link #execute(RetentionPlan)}.
      *
-     * @param evenPinned whether pinned backups may be removed; otherwise, a pin that was added after the plan stops everything
+     * @param evenPinned whether pinned backups may be removed; otherwise, a pin or a use that was added after the plan stops everything
      * @param now the time of the plan
      */
     public Optional<Problem> execute(RetentionPlan plan, boolean evenPinned, Instant now) {

@@ -8,6 +8,7 @@ import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterHistory;
@@ -27,6 +28,7 @@ import dev.jangada.repository.format.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies every rule that keeps backups to a listing of a repository. A new rule is a line in {@link #list}, and then counts for both ways of
@@ -81,6 +85,7 @@ public final class KeepRules {
     private final Map<String, List<Backup>> byCluster;
     private final Map<String, BackupHolds> holds = new HashMap<>();
     private final Retention retention;
+    private final List<SourceUse> uses;
 
     /**
      * Reads nothing but the manifests of a few backups that early releases have made.
@@ -89,13 +94,15 @@ public final class KeepRules {
      * @param savedAt when the storage received each of them
      * @param cluster whose backups; of all clusters if empty
      * @param now the time of this machine's clock
+     * @param unstored the uses that only this machine knows of
      */
     public KeepRules(
             Repository repository,
             Map<Id, Snapshot> snapshots,
             Map<Id, Instant> savedAt,
             Optional<String> cluster,
-            Instant now) {
+            Instant now,
+            List<SourceUse> unstored) {
         this.store = new Backups(repository);
         this.snapshots = snapshots;
         this.savedAt = savedAt;
@@ -106,6 +113,7 @@ public final class KeepRules {
                 backups.stream().collect(Collectors.groupingBy(Backup::cluster, TreeMap::new, Collectors.toList()));
         TrustedTime time = TrustedTime.of(now, backups, savedAt);
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, cluster), time);
+        this.uses = Stream.concat(evidence.uses().stream(), unstored.stream()).toList();
         Map<Id, String> uids = unconfirmedUids(time.correctlyDated(backups), store);
         this.retention = new Retention(
                 backups.stream()
@@ -137,6 +145,7 @@ public final class KeepRules {
         var entries = new ArrayList<>(retention.byPolicy(policy));
         var evidence = new EvidenceIndex(auditRecords, TrustedTime.at(now));
         clusters.forEach(name -> entries.addAll(pinned(evidence, backups(name), certainly(name), now)));
+        clusters.forEach(name -> entries.addAll(inUse(uses(name), backups(name))));
         clusters.forEach(name -> entries.addAll(held(name, policy).held()));
         clusters.forEach(name -> entries.addAll(lastStarts(name)));
         entries.addAll(retention.lastGood());
@@ -183,6 +192,22 @@ public final class KeepRules {
         return entries;
     }
 
+    /** The sources of unfinished operations. They refuse a removal by ID. */
+    static List<Entry> inUse(List<SourceUse> uses, List<Backup> backups) {
+        return uses.stream()
+                .flatMap(use -> backups.stream()
+                        .filter(use::isOf)
+                        .map(backup -> new Entry(backup.id().toString(), use.reason(), true)))
+                .toList();
+    }
+
+    /** The uses that keep something of a cluster. One ends with its backup, which only a forced removal takes. */
+    public List<SourceUse> uses(String cluster) {
+        return uses.stream()
+                .filter(use -> backups(cluster).stream().anyMatch(use::isOf) && use.isActive(certainly(cluster)))
+                .toList();
+    }
+
     /** The backups from which the data of workloads last started. A workload that has failed since then refuses a removal by ID. */
     private List<Entry> lastStarts(String cluster) {
         var evidence = new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(cluster)), TrustedTime.at(now));
@@ -213,7 +238,12 @@ public final class KeepRules {
 
     /** Since when the recorded changes of a cluster are kept. */
     Instant keepChangesSince(RetentionPolicy policy, String cluster) {
-        return held(cluster, policy).keepChangesSince(retention.keepChangesSince(policy, cluster));
+        return uses(cluster).stream()
+                .filter(use -> use.keepsChanges(certainly(cluster)))
+                .map(use -> use.backup().time())
+                .reduce(
+                        held(cluster, policy).keepChangesSince(retention.keepChangesSince(policy, cluster)),
+                        BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** The names of the clusters that have backups, sorted. */

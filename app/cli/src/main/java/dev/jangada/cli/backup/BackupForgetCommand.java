@@ -239,7 +239,7 @@ final class BackupForgetCommand implements Callable<Integer> {
             case KeepReason.Counted _, KeepReason.Within _, KeepReason.Tagged _ -> 1;
             case KeepReason.Safety.MISDATED, KeepReason.Safety.LAST_VERIFIED -> 1;
             case KeepReason.Safety.LAST_COMPLETE, KeepReason.Safety.LAST_AT_ALL -> 2;
-            case KeepReason.Pinned _, KeepReason.Held _ -> 3;
+            case KeepReason.Pinned _, KeepReason.InUse _, KeepReason.Held _ -> 3;
             case KeepReason.Safety.DOUBTFUL_CLOCK -> 4;
             case KeepReason.Safety.LAST_WRITTEN -> 5;
             case KeepReason.LastStart _ -> 6;

@@ -31,6 +31,7 @@ public final class EvidenceFormat {
             case DAMAGE -> EvidenceCommandMessage.KIND_DAMAGE;
             case PIN -> EvidenceCommandMessage.KIND_PIN;
             case UNPIN -> EvidenceCommandMessage.KIND_UNPIN;
+            case USE -> throw new IllegalArgumentException("uses are not listed");
         };
         return terminal.text(word);
     }

@@ -10,6 +10,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.operations.restore.RestoreSource;
 import dev.jangada.problem.Durations;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -79,7 +80,7 @@ final class RestoreRemoveCommand implements Callable<Integer> {
             return 0;
         }
         Confirmation.require(jangada, RestoreCommandMessage.RESTORE_REMOVE_ASK, chosen.size());
-        chosen.forEach(summary -> restores.remove(summary.folder()));
+        chosen.forEach(summary -> RestoreSource.remove(jangada.globals().cluster(), summary.folder()));
         terminal.say(RestoreCommandMessage.RESTORE_REMOVED, chosen.size());
         return 0;
     }

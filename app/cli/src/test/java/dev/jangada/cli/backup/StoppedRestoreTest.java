@@ -65,10 +65,17 @@ final class StoppedRestoreTest {
             assertThat(evidence(fixture, id).findValuesAsText("verdict")).containsExactly("failed");
 
             state.leaveMuch();
+            fixture.create();
+            fixture.must("backup", "create", "--accept", "namespace:" + NAMESPACE);
+            assertThat(fixture.must("backup", "list")).contains("in use: the restore " + restore + " has not finished");
+            fixture.must("backup", "forget", "--keep-last", "1", "--yes");
+            fixture.must("backup", "prune", "--yes");
             fixture.must("restore", "resume", restore, "--yes");
 
             assertThat(count(cluster)).isEqualTo(OBJECTS);
             assertThat(evidence(fixture, id).findValuesAsText("verdict")).containsExactlyInAnyOrder("failed", "ok");
+            fixture.must("backup", "forget", "--keep-last", "1", "--yes");
+            assertThat(fixture.must("backup", "list")).doesNotContain(id.substring(0, 8));
         }
     }
 

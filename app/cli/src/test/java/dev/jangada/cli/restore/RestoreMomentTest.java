@@ -149,8 +149,10 @@ class RestoreMomentTest {
             assertThat(cluster.api().get(SETTINGS).at("/data/value").asText()).isEqualTo("mistake");
             proxy.heal();
             place.must("backup", "create");
+            assertThat(place.must("backup", "list")).contains("the restore " + id + " can be continued");
 
             place.must("restore", "resume", id, "--yes", "--kubeconfig", kubeconfig);
+            assertThat(place.must("backup", "list")).doesNotContain("in use");
         }
 
         assertThat(cluster.api().get(SETTINGS).at("/data/value").asText()).isEqualTo("wanted");

@@ -134,8 +134,16 @@ final class VolumeRestoreFaultsTest {
         trial.succeeds("restore", "undo", undone, "--yes");
         assertThat(files.listingAtStart()).isEqualTo(damaged);
 
-        trial.succeeds("restore", "resume", killWhileWriting(overwrite));
+        assertThat(trial.backups().must("backup", "list")).doesNotContain("in use");
+
+        String resumed = killWhileWriting(overwrite);
+        var _ = trial.backups().run("backup", "create", "--volumes");
+        trial.backups().must("backup", "forget", "--keep-last=1", "--yes");
+        trial.backups().must("backup", "prune", "--yes");
+        assertThat(trial.backups().must("backup", "list")).contains("in use: the restore " + resumed);
+        trial.succeeds("restore", "resume", resumed);
         assertThat(files.listingAtStart()).isEqualTo(backedUp);
+        assertThat(trial.backups().must("backup", "list")).doesNotContain("in use");
     }
 
     @Test

@@ -80,7 +80,8 @@ class NightTest {
                 false,
                 Optional.empty(),
                 List.of(),
-                0);
+                0,
+                Optional.empty());
     }
 
     private static List<Night> nights(List<ListedBackup> backups, List<EvidenceEntry> evidence, int keepDaily) {

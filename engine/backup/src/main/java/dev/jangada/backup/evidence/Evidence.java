@@ -76,7 +76,9 @@ public record Evidence(
         /** A user has pinned it. */
         PIN,
         /** A user has ended its pin. */
-        UNPIN;
+        UNPIN,
+        /** An operation has begun or ceased to need it, see {@link SourceUse}. It is no result, so lists and reports omit it. */
+        USE;
 
         /** The word in tags and JSON. */
         public String word() {

@@ -36,6 +36,7 @@ import java.util.WeakHashMap;
  * @param pinnedUntil the end of a pin that has one
  * @param workloads the workloads that a drill took
  * @param filledBytes what a restore has written to new volumes in that time; 0 if that is unknown
+ * @param use what a record of the kind {@link Kind#USE} says
  */
 public record EvidenceEntry(
         Id id,
@@ -51,7 +52,8 @@ public record EvidenceEntry(
         boolean isOfObjects,
         Optional<Instant> pinnedUntil,
         List<DrilledWorkload> workloads,
-        long filledBytes) {
+        long filledBytes,
+        Optional<SourceUse> use) {
 
     /** The tag of a drill of objects. */
     static final String OF_OBJECTS = "drill=objects";
@@ -125,7 +127,8 @@ public record EvidenceEntry(
                     snapshot.tags().stream()
                             .flatMap(tag -> DrilledWorkload.ofTag(tag).stream())
                             .toList(),
-                    Long.parseLong(tags.getOrDefault(FILLED_BYTES, "0"))));
+                    Long.parseLong(tags.getOrDefault(FILLED_BYTES, "0")),
+                    SourceUse.ofTags(about, snapshot.time(), snapshot.tags())));
         } catch (DateTimeException | IllegalArgumentException notOurs) {
             // Tags of another program, or of a newer version.
             return Optional.empty();

@@ -16,7 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers questions about the evidence of a repository, for lists, reports and checks. */
 public final class EvidenceIndex {
@@ -25,6 +29,7 @@ public final class EvidenceIndex {
     private final TrustedTime time;
     private final Map<String, EvidenceEntry> damage = new HashMap<>();
     private final List<EvidenceEntry> pins;
+    private final List<EvidenceEntry> uses;
 
     /**
      * Indexes evidence, in any order.
@@ -33,7 +38,9 @@ public final class EvidenceIndex {
      */
     public EvidenceIndex(Collection<EvidenceEntry> entries, TrustedTime time) {
         this.time = time;
+        this.uses = entries.stream().filter(entry -> entry.kind() == Kind.USE).toList();
         this.entries = entries.stream()
+                .filter(entry -> entry.kind() != Kind.USE)
                 .sorted(Comparator.comparing((EvidenceEntry entry) -> !isMisdated(entry))
                         .thenComparing(EvidenceEntry::begun)
                         .thenComparing(EvidenceEntry::id))
@@ -54,7 +61,7 @@ public final class EvidenceIndex {
         return time.isMisdated(entry.id(), entry.begun());
     }
 
-    /** All evidence, oldest first. */
+    /** All evidence apart from the {@link #uses}, oldest first. */
     public List<EvidenceEntry> entries() {
         return entries;
     }
@@ -102,6 +109,18 @@ public final class EvidenceIndex {
                 .map(last -> Optional.of(new Pin(last.pinnedUntil(), true)).filter(_ -> last.kind() == Kind.PIN))
                 .orElseGet(() -> Pin.initial(backup))
                 .filter(pin -> pin.isActive(now));
+    }
+
+    /** The last record about each use of a backup, even if that has ended. Each is dated after the one before it, whatever the clock said. */
+    public List<SourceUse> uses() {
+        var last = new TreeMap<String, SourceUse>();
+        uses.stream()
+                .flatMap(entry -> entry.use().stream())
+                .forEach(use -> last.merge(
+                        use.operation().code() + " " + use.backup().original(),
+                        use,
+                        BinaryOperator.maxBy(Comparator.comparing(SourceUse::since))));
+        return List.copyOf(last.values());
     }
 
     /** The newest restore from a backup, good or bad. */
@@ -183,17 +202,26 @@ public final class EvidenceIndex {
                 backup -> present.put(backup.id().toString(), backup.id().toString()));
         backups.forEach(backup ->
                 present.putIfAbsent(backup.original().toString(), backup.id().toString()));
-        return entries.stream()
+        // A use without an end outlasts all limits while its backup exists. The other records of uses just expire.
+        Set<SourceUse> open =
+                uses().stream().filter(use -> use.until().isEmpty()).collect(Collectors.toSet());
+        return Stream.concat(entries.stream(), uses.stream())
                 .map(entry -> new EvidenceRef(
                         entry.id().toString(),
                         entry.begun(),
                         entry.about().cluster(),
-                        present.getOrDefault(
-                                entry.about().id(),
-                                present.getOrDefault(
-                                        entry.about().original(), entry.about().id())),
-                        entry.kind().word(),
-                        entry.good()))
+                        entry.kind() == Kind.USE
+                                        && entry.use().filter(open::contains).isEmpty()
+                                ? ""
+                                : present.getOrDefault(
+                                        entry.about().id(),
+                                        present.getOrDefault(
+                                                entry.about().original(),
+                                                entry.about().id())),
+                        entry.use()
+                                .map(use -> use.operation().code())
+                                .orElse(entry.kind().word()),
+                        entry.good() && entry.kind() != Kind.USE))
                 .toList();
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.repository.read.SnapshotTree;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,8 @@ public final class EvidenceStore {
                 Stream.of(
                                 scope(damaged.isOfObjects(), damaged.workloads()),
                                 CopyState.ownTags(snapshot),
-                                EvidenceEntry.pinTags(damaged.pinnedUntil()))
+                                EvidenceEntry.pinTags(damaged.pinnedUntil()),
+                                damaged.use().map(SourceUse::tags).orElse(List.of()))
                         .flatMap(List::stream)
                         .toList());
     }
@@ -103,6 +105,38 @@ public final class EvidenceStore {
      */
     public Stored addPin(Evidence evidence, Optional<Instant> until) {
         return add(evidence, Optional.empty(), Optional.empty(), EvidenceEntry.pinTags(until));
+    }
+
+    /**
+     * Stores that an operation needs a backup, or no longer does.
+     *
+     * @throws Problem if it cannot be stored
+     */
+    public Stored addUse(SourceUse use, String tool) {
+        return add(evidence(use, tool), Optional.empty(), Optional.empty(), use.tags());
+    }
+
+    /** The snapshot document that {@link #addUse} would store, without a tree of its own. */
+    public static Snapshot document(SourceUse use, String tool) {
+        Evidence evidence = evidence(use, tool);
+        return snapshot(
+                evidence,
+                Stream.concat(EvidenceEntry.tags(evidence, Optional.empty()).stream(), use.tags().stream())
+                        .toList(),
+                Id.of(new byte[0]));
+    }
+
+    private static Evidence evidence(SourceUse use, String tool) {
+        return new Evidence(
+                Evidence.Kind.USE,
+                use.backup(),
+                use.since(),
+                Duration.ZERO,
+                Evidence.Verdict.OK,
+                Evidence.By.self(),
+                tool,
+                Map.of(),
+                List.of());
     }
 
     private static List<String> scope(boolean isOfObjects, List<DrilledWorkload> workloads) {

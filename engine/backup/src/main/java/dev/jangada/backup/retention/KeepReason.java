@@ -3,9 +3,11 @@ package dev.jangada.backup.retention;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.problem.LocalizedMessage;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -82,6 +84,21 @@ public sealed interface KeepReason {
                     .map(end -> LocalizedMessage.of(RetentionMessage.KEPT_PINNED_UNTIL, end)
                             .in(locale))
                     .orElseGet(() -> RetentionMessage.KEPT_PINNED.in(locale));
+        }
+    }
+
+    /** An unfinished restore, move, recovery or repair reads from it. */
+    record InUse(LocalizedMessage operation, Optional<Instant> until) implements KeepReason {
+        @Override
+        public String code() {
+            return "in-use";
+        }
+
+        @Override
+        public String in(Locale locale) {
+            return until.map(end -> LocalizedMessage.of(RetentionMessage.KEPT_IN_USE_UNTIL, operation, end))
+                    .orElseGet(() -> LocalizedMessage.of(RetentionMessage.KEPT_IN_USE, operation))
+                    .in(locale);
         }
     }
 

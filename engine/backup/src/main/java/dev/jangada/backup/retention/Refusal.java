@@ -19,6 +19,7 @@ public final class Refusal {
         KeepReason reason = entry.reason();
         LocalizedMessage text = switch (reason) {
             case KeepReason.Pinned _ -> LocalizedMessage.of(BackupMessage.PINNED_STAYS, id);
+            case KeepReason.InUse use -> LocalizedMessage.of(RetentionMessage.IN_USE_STAYS, id, use.operation());
             case KeepReason.Held(Hold hold) ->
                 LocalizedMessage.of(
                         RetentionMessage.HELD_STAYS,

@@ -67,7 +67,8 @@ class MonthReportTest {
                 false,
                 Optional.empty(),
                 List.of(),
-                0));
+                0,
+                Optional.empty()));
     }
 
     @Test

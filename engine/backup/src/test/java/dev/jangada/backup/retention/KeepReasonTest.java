@@ -2,6 +2,7 @@ package dev.jangada.backup.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
@@ -24,6 +25,8 @@ class KeepReasonTest {
         }
         reasons.add(new KeepReason.Tagged(Set.of("a")));
         reasons.add(new KeepReason.Pinned(new Pin(Optional.empty(), true)));
+        reasons.add(
+                new KeepReason.InUse(new SourceUse.Operation(SourceUse.Type.RESTORE, "1").name(), Optional.empty()));
         reasons.add(new KeepReason.Held(new Hold(Hold.ETCD, HoldReason.UNREAD, Instant.EPOCH, Optional.empty())));
         reasons.add(new KeepReason.LastStart(List.of("shop/db.pod")));
         reasons.addAll(List.of(KeepReason.Safety.values()));
@@ -49,7 +52,7 @@ class KeepReasonTest {
     void theCodesInJsonStayTheSame() {
         assertThat(String.join(" ", reasons().stream().map(KeepReason::code).toList()))
                 .isEqualTo("last within hourly within-hourly daily within-daily weekly within-weekly"
-                        + " monthly within-monthly yearly within-yearly tag pinned held last-start"
+                        + " monthly within-monthly yearly within-yearly tag pinned in-use held last-start"
                         + " no-rules newest-verified newest-complete newest misdated just-created created-last"
                         + " doubtful-clock arrival last-moment base-of-changes not-selected"
                         + " with-backup restored earlier-data for-next-backup newest-complete-volume newest-volume"

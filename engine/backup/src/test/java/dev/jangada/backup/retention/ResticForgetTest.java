@@ -200,8 +200,11 @@ class ResticForgetTest {
                     when within.bucket() == RetentionPeriod.LAST -> words.add("within " + within.age());
                     case KeepReason.Within within -> words.add(name(within.bucket()) + " within " + within.age());
                     case KeepReason.Tagged tagged -> words.add("has tags " + new TreeSet<>(tagged.tags()));
-                    case KeepReason.Held _, KeepReason.Pinned _, KeepReason.LastStart _, KeepReason.Volume _ ->
-                        throw new AssertionError(reason);
+                    case KeepReason.InUse _,
+                            KeepReason.Held _,
+                            KeepReason.Pinned _,
+                            KeepReason.LastStart _,
+                            KeepReason.Volume _ -> throw new AssertionError(reason);
                     case KeepReason.Safety safety -> assertThat(safety).isEqualTo(KeepReason.Safety.LAST_COMPLETE);
                 }
             }

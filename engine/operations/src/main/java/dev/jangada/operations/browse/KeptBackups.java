@@ -2,6 +2,7 @@ package dev.jangada.operations.browse;
 
 import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.KeepRules;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.KeepList;
 import dev.jangada.backup.retention.KeepReason;
@@ -9,6 +10,7 @@ import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Instant;
@@ -34,6 +36,7 @@ public final class KeptBackups {
     KeptBackups(Cluster cluster, BackupListing listing, Depth depth) {
         RepositoryCatalog catalog = listing.catalog();
         Instant now = listing.time().clock();
+        List<SourceUse> unstored = new SourcesInUse(cluster).unstored();
         var byCluster = new HashMap<String, Map<Id, Snapshot>>();
         listing.backups().forEach(backup -> byCluster.computeIfAbsent(backup.cluster(), _ -> new LinkedHashMap<>()));
         catalog.snapshots().forEach((id, snapshot) -> {
@@ -49,12 +52,17 @@ public final class KeptBackups {
             switch (depth) {
                 case LISTED -> {
                     KeepList list = new KeepRules(
-                                    catalog.repository(), snapshots, listing.savedAt(), Optional.of(name), now)
+                                    catalog.repository(),
+                                    snapshots,
+                                    listing.savedAt(),
+                                    Optional.of(name),
+                                    now,
+                                    unstored)
                             .listed(policy);
                     list.ids().forEach(id -> add(id, list.reasons(id), isOwn));
                 }
                 case ALL ->
-                    new BackupForgetter(catalog.repository(), catalog::log)
+                    new BackupForgetter(catalog.repository(), catalog::log, unstored)
                             .plan(policy, Optional.of(name), now)
                             .kept()
                             .forEach(kept -> add(kept.backup().id(), kept.reasons(), isOwn));
@@ -80,11 +88,11 @@ public final class KeptBackups {
         return reasons(backup).stream().anyMatch(KeptBackups::isHold);
     }
 
-    /** The reasons that a narrow list shows: holds, and those that keep a backup which neither the retention rules nor a pin keep. */
+    /** The reasons that a narrow list shows: holds, unfinished operations, and those that keep a backup which neither the retention rules nor a pin keep. */
     public List<KeepReason> unusual(Backup backup) {
         boolean isExpected = reasons(backup).stream().anyMatch(KeptBackups::isChosenByUser);
         return reasons(backup).stream()
-                .filter(reason -> !isExpected || isHold(reason))
+                .filter(reason -> !isExpected || isHold(reason) || reason instanceof KeepReason.InUse)
                 .toList();
     }
 
@@ -97,7 +105,7 @@ public final class KeptBackups {
     private static boolean isChosenByUser(KeepReason reason) {
         return switch (reason) {
             case KeepReason.Counted _, KeepReason.Within _, KeepReason.Tagged _, KeepReason.Pinned _ -> true;
-            case KeepReason.Held _, KeepReason.LastStart _, KeepReason.Volume _ -> false;
+            case KeepReason.InUse _, KeepReason.Held _, KeepReason.LastStart _, KeepReason.Volume _ -> false;
             case KeepReason.Safety safety -> safety == KeepReason.Safety.NO_RULE;
         };
     }

@@ -3,9 +3,13 @@ package dev.jangada.operations.forget;
 import dev.jangada.backup.BackupForgetter;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.Point;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.IdPrefix;
 import dev.jangada.backup.format.TagName;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -17,6 +21,7 @@ import dev.jangada.operations.catalog.ExpiredData;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.holds.Holds;
+import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.CopyIdentity;
 import dev.jangada.problem.ExitCode;
@@ -116,6 +121,7 @@ public final class ForgetBackups {
     private final RepositoryCatalog catalog;
     private final Request request;
     private final Instant now;
+    private final List<SourceUse> unstored;
     private final List<Backup> namedBackups = new ArrayList<>();
     private final List<VolumeBackup> namedVolumes = new ArrayList<>();
     private RetentionPolicy policy;
@@ -130,6 +136,7 @@ public final class ForgetBackups {
         this.request = request;
         this.policy = request.policy();
         this.now = cluster.clock().instant();
+        this.unstored = new SourcesInUse(cluster).unstored();
     }
 
     /**
@@ -172,7 +179,8 @@ public final class ForgetBackups {
         whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
         catalog.requireNoHiddenMoments(whose);
         if (request.scope().includes(DataKind.BACKUPS)) {
-            backups = new BackupForgetter(repository, catalog::log).plan(policy, whose, now, request.staying());
+            backups =
+                    new BackupForgetter(repository, catalog::log, unstored).plan(policy, whose, now, request.staying());
         }
         if (request.scope().includes(DataKind.VOLUME_BACKUPS)) {
             volumes = planVolumes(forgetter -> forgetter.plan(policy));
@@ -186,7 +194,7 @@ public final class ForgetBackups {
         }
         whose = own;
         catalog.requireNoHiddenMoments(whose);
-        backups = new BackupForgetter(repository, catalog::log).plan(namedBackups, request.force(), now);
+        backups = new BackupForgetter(repository, catalog::log, unstored).plan(namedBackups, request.force(), now);
         volumes = planVolumes(forgetter -> forgetter.plan(namedBackups, namedVolumes, request.force()));
     }
 
@@ -225,7 +233,7 @@ public final class ForgetBackups {
     }
 
     private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {
-        return new VolumeRemovalPlanner(catalog, backups, now).plan(whose, rule);
+        return new VolumeRemovalPlanner(catalog, backups, unstored, now).plan(whose, rule);
     }
 
     /** The plan for backups, audit records and recorded changes. */
@@ -290,8 +298,27 @@ public final class ForgetBackups {
         }
     }
 
+    /** An operation that has begun since the plan may need changes or volume backups that it removes. Backups are checked under the lock. */
+    private void requireNoNewUse() {
+        List<SourceUse> known = new EvidenceIndex(catalog.auditRecords(whose), TrustedTime.at(now)).uses();
+        for (SourceUse use : new EvidenceIndex(new EvidenceStore(repository).list(whose), TrustedTime.at(now)).uses()) {
+            boolean isAffected = (use.withChanges() && backups.expiresChanges())
+                    || volumes.removed().stream()
+                            .anyMatch(volume -> use.volumes().contains(SourceUse.key(volume.tree())));
+            if (isAffected && !known.contains(use)) {
+                throw new Problem(
+                        ExitCode.REFUSED,
+                        ForgetMessage.FORGET_IN_USE_MEANWHILE,
+                        use.operation().name());
+            }
+        }
+    }
+
     private Result remove() {
         var warnings = new ArrayList<Problem>();
+        if (backups.expiresChanges()) {
+            requireNoNewUse();
+        }
         if (!backups.isEmpty()) {
             // A backup that is gone cannot be named again to remove its volume data.
             VolumeForgetter.requireRemovable(repository, volumes);
@@ -311,6 +338,9 @@ public final class ForgetBackups {
                 plan(cluster, repository, rest).run().warnings().forEach(cluster.notices()::warn);
             }
             throw problem;
+        }
+        if (!volumes.removed().isEmpty()) {
+            requireNoNewUse();
         }
         warnings.addAll(VolumeForgetter.execute(repository, volumes));
         if (request.ids().isEmpty()) {

@@ -8,6 +8,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -42,9 +43,9 @@ public record PinBackup(Cluster cluster, Repository repository) {
     }
 
     /**
-     * Leaves a backup to the retention rules.
+     * Leaves a backup to the retention rules, even if an unfinished operation needs it.
      *
-     * @return whether it was pinned
+     * @return whether it was pinned or in use
      * @throws Problem if the record cannot be stored
      */
     public boolean unpin(Backup backup) {
@@ -53,7 +54,8 @@ public record PinBackup(Cluster cluster, Repository repository) {
         if (isPinned) {
             store(Evidence.Kind.UNPIN, backup, evidence, Optional.empty());
         }
-        return isPinned;
+        boolean wasInUse = new SourcesInUse(cluster).release(repository, backup);
+        return isPinned || wasInUse;
     }
 
     private EvidenceIndex evidence(Backup backup) {

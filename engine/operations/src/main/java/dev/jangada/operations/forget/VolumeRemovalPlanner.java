@@ -1,7 +1,9 @@
 package dev.jangada.operations.forget;
 
+import dev.jangada.backup.KeepRules;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Window;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.retention.RetentionPlan;
@@ -29,12 +31,14 @@ import java.util.stream.Stream;
 final class VolumeRemovalPlanner {
     private final RepositoryCatalog catalog;
     private final RetentionPlan backups;
+    private final List<SourceUse> unstored;
     private final Instant now;
 
     /** @param backups what is removed before the volume backups */
-    VolumeRemovalPlanner(RepositoryCatalog catalog, RetentionPlan backups, Instant now) {
+    VolumeRemovalPlanner(RepositoryCatalog catalog, RetentionPlan backups, List<SourceUse> unstored, Instant now) {
         this.catalog = catalog;
         this.backups = backups;
+        this.unstored = unstored;
         this.now = now;
     }
 
@@ -75,8 +79,11 @@ final class VolumeRemovalPlanner {
                 .flatMap(point -> point.window().stream())
                 .map(window -> window.last().time())
                 .max(Comparator.naturalOrder());
+        List<SourceUse> uses = new KeepRules(
+                        catalog.repository(), catalog.snapshots(), savedAt, Optional.of(name), now, unstored)
+                .uses(name);
         return new VolumeForgetter(
-                catalog.history(name), staying, needed, recordedUntil, TrustedTime.of(now, all, savedAt));
+                catalog.history(name), staying, needed, uses, recordedUntil, TrustedTime.of(now, all, savedAt));
     }
 
     /** What this plan leaves of a period of recorded moments. */

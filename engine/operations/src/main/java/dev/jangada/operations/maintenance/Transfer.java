@@ -215,7 +215,7 @@ final class Transfer {
     /** What was found out about the files of the source says nothing about those of the target. */
     private static boolean isTrueOfCopy(EvidenceEntry entry) {
         return switch (entry.kind()) {
-            case RESTORE, REHEARSAL, DRILL, CHANGES, PIN, UNPIN -> true;
+            case RESTORE, REHEARSAL, DRILL, CHANGES, PIN, UNPIN, USE -> true;
             case VERIFY -> entry.good();
             case VOLUMES, COPY, DAMAGE -> false;
         };

@@ -1,5 +1,6 @@
 package dev.jangada.operations.move;
 
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
@@ -15,6 +16,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupVolumes;
+import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.operations.movestate.MovePhase;
 import dev.jangada.operations.movestate.Moves;
 import dev.jangada.operations.restore.ReadinessResult;
@@ -55,6 +57,7 @@ public final class Move implements AutoCloseable {
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
     private Sides sides;
     private @Nullable Repository repository;
+    private @Nullable MoveBackup newest;
     private Set<ObjectKey> omitted = Set.of();
 
     private Move(JournalFolders moves, Sides sides) {
@@ -221,6 +224,10 @@ public final class Move implements AutoCloseable {
         enter(MovePhase.COPYING);
         destination(timeouts, listener).copy(() -> backUp(listener), /* isLast= */ false);
         enter(MovePhase.PREPARED);
+        // Only now is no earlier copy left to be resumed.
+        Optional.ofNullable(newest)
+                .ifPresent(copied -> new SourcesInUse(sides.source())
+                        .endAllBut(repository(), operation(), use -> use.isOf(copied.backup())));
     }
 
     /**
@@ -459,9 +466,27 @@ public final class Move implements AutoCloseable {
                                 .map(KubeObject::key)
                                 .filter(pvc -> !journal().isOmitted(pvc))
                                 .toList();
-                        return MoveBackup.create(sides.source(), repository(), pvcs, listener.backup());
+                        MoveBackup made = MoveBackup.create(sides.source(), repository(), pvcs, listener.backup());
+                        keep(made);
+                        return made;
                     }
                 });
+    }
+
+    /** While the source runs, a move may be left at that. Once it is stopped, only the end of the move frees the backup. */
+    private void keep(MoveBackup made) {
+        newest = made;
+        var uses = new SourcesInUse(sides.source());
+        var source = new SourcesInUse.Source(made.backup());
+        if (journal().phase().isSourceRunning()) {
+            uses.keepForNow(repository(), operation(), source);
+        } else {
+            uses.keep(repository(), operation(), source);
+        }
+    }
+
+    private SourceUse.Operation operation() {
+        return new SourceUse.Operation(SourceUse.Type.MOVE, journal().folder().id());
     }
 
     private Destination destination(Timeouts timeouts, MoveListener listener) {
@@ -488,6 +513,14 @@ public final class Move implements AutoCloseable {
 
     private void enter(MovePhase phase) {
         journal().enter(phase, sides.source().clock().instant());
+        if (phase == MovePhase.MOVED || phase == MovePhase.RETURNED) {
+            var uses = new SourcesInUse(sides.source());
+            if (repository == null) {
+                uses.end(operation());
+            } else {
+                uses.end(repository, operation());
+            }
+        }
     }
 
     @Override

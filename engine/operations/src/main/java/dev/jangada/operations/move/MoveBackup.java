@@ -1,5 +1,6 @@
 package dev.jangada.operations.move;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.StoredData;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param volumes by their PVCs
  */
-record MoveBackup(SourceName source, Map<ObjectKey, StoredData> volumes) implements VolumeBackups {
+record MoveBackup(Backup backup, Map<ObjectKey, StoredData> volumes) implements VolumeBackups {
 
     /**
      * Backs up the objects and volumes of the namespaces that a cluster selects.
@@ -50,8 +51,11 @@ record MoveBackup(SourceName source, Map<ObjectKey, StoredData> volumes) impleme
         });
         var volumes = new HashMap<ObjectKey, StoredData>();
         result.volumes().ifPresent(run -> pvcs.forEach(pvc -> volumes.put(pvc, files(run, pvc))));
-        return new MoveBackup(
-                new SourceName.StoredBackup(result.created().backup().id().toString()), volumes);
+        return new MoveBackup(result.created().backup(), volumes);
+    }
+
+    SourceName source() {
+        return new SourceName.StoredBackup(backup.id().toString());
     }
 
     private static StoredData files(VolumeRun run, ObjectKey pvc) {

@@ -251,12 +251,13 @@ public final class Recover implements AutoCloseable {
      * @throws Problem with the step that failed; the hosts stay locked until the recovery is resumed or aborted
      */
     public RecoveryReport run(RecoveryPlan plan, ProcedureListener listener) {
-        return recovery(plan, folders.saved(plan), listener).run();
+        return ProcedureSources.of(cluster, plan).run(recovery(plan, folders.saved(plan), listener)::run);
     }
 
     /** Like {@link #run(RecoveryPlan, ProcedureListener)}, for a repair. */
     public RepairReport run(RepairPlan plan, ProcedureListener listener) {
-        return new RepairProcedure(plan, access, folders.saved(plan), listener).run();
+        return ProcedureSources.of(cluster, plan)
+                .run(new RepairProcedure(plan, access, folders.saved(plan), listener)::run);
     }
 
     /** Stores a report in the folder of its recovery, as JSON and as the given text. */
@@ -276,7 +277,8 @@ public final class Recover implements AutoCloseable {
      * @throws Problem with the step that failed; the abort can be repeated
      */
     public List<LocalizedMessage> abort(RepairPlan plan, ProcedureListener listener) {
-        return new RepairProcedure(plan, access, folders.saved(plan), listener).abort();
+        return ProcedureSources.of(cluster, plan)
+                .end(new RepairProcedure(plan, access, folders.saved(plan), listener).abort());
     }
 
     /** How many revisions the new cluster has written, which {@link #abort} would lose. */
@@ -290,7 +292,8 @@ public final class Recover implements AutoCloseable {
      * @throws Problem with the step that failed; the abort can be repeated
      */
     public AbortReport abort(RecoveryPlan plan, ProcedureListener listener) {
-        return recovery(plan, folders.saved(plan), listener).abort();
+        return ProcedureSources.of(cluster, plan)
+                .end(recovery(plan, folders.saved(plan), listener).abort());
     }
 
     /**

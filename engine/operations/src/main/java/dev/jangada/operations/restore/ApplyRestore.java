@@ -124,8 +124,8 @@ public final class ApplyRestore {
                         resume,
                         volumeTimeout,
                         listener,
-                        Optional.of(data.access()),
-                        origin.or(() -> backupOf(repository, data.first())));
+                        Optional.of(data),
+                        origin.or(() -> backupOf(repository, data.backups().getFirst())));
             }
         }
     }
@@ -135,6 +135,7 @@ public final class ApplyRestore {
         if (restore.restores().undoesUnfinished(restore.plan())) {
             var _ = restore.apply(
                     cluster.tool(), restore.folder().id(), Duration.ZERO, new RestoreListener() {}, Optional.empty());
+            new RestoreSource(cluster, restore, Optional.empty(), List.of()).settle();
         } else {
             restore.discard();
         }
@@ -186,11 +187,15 @@ public final class ApplyRestore {
             String resume,
             Duration volumeTimeout,
             RestoreListener listener,
-            Optional<VolumeAccess> access,
+            Optional<DataSession> data,
             Optional<ClusterStateSource.Origin> origin) {
+        Optional<VolumeAccess> access = data.map(DataSession::access);
         if (origin.isPresent() || access.isPresent()) {
             cluster.repository().copy().ifPresent(copy -> restore.folder().noteRepositoryCopy(copy.name()));
         }
+        var source = new RestoreSource(
+                cluster, restore, origin, data.map(DataSession::backups).orElse(List.of()));
+        source.keep();
         Instant begun = Instant.now();
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;
@@ -204,6 +209,7 @@ public final class ApplyRestore {
             report = RestoreReport.of(restore.folder());
         }
         Duration took = Duration.between(begun, Instant.now());
+        source.settle();
         // A restore that is refused, because another process executes it, has not failed.
         boolean hasOutcome = stopped.isEmpty()
                 || (report.began().isPresent()

@@ -22,9 +22,9 @@ import java.util.Optional;
 /**
  * What one execution of a plan needs to write volume data.
  *
- * @param first the first volume backup that the plan names
+ * @param backups the volume backups that the plan names
  */
-record DataSession(NodeVolumes access, VolumeBackup first, TargetNodes nodes) implements AutoCloseable {
+record DataSession(NodeVolumes access, List<VolumeBackup> backups, TargetNodes nodes) implements AutoCloseable {
 
     /** The volume backups that a plan writes. */
     static List<StoredData> files(Plan plan) {
@@ -69,7 +69,7 @@ record DataSession(NodeVolumes access, VolumeBackup first, TargetNodes nodes) im
         nodes.requireJobs();
         var system = new SystemDirectories(settings.allowHostPaths());
         return new DataSession(
-                new NodeVolumes(target, nodes.hosts(), system, settings.hooks(), storage), backups.getFirst(), nodes);
+                new NodeVolumes(target, nodes.hosts(), system, settings.hooks(), storage), backups, nodes);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.UidTag;
@@ -24,6 +25,7 @@ import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.drill.StoredDrills;
 import dev.jangada.operations.forget.ForgetBackups.Request;
 import dev.jangada.operations.forget.ForgetBackups.Scope;
+import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -69,6 +71,12 @@ class ReasonsToKeepTest {
         stored.recordUpTo(3);
         Backup pinned = stored.backUp(10);
         var _ = new PinBackup(stored.cluster(), stored.repository()).pin(pinned, Optional.empty());
+        Backup inUse = stored.backUp(9);
+        new SourcesInUse(stored.cluster())
+                .keep(
+                        stored.repository(),
+                        new SourceUse.Operation(SourceUse.Type.RESTORE, "1"),
+                        new SourcesInUse.Source(inUse));
         Backup tagged = stored.backUp(11, "keep");
         Backup held = stored.backUp(12);
         Backup started = stored.backUp(13);
@@ -89,6 +97,7 @@ class ReasonsToKeepTest {
         check(plan, firstBase.id(), "base-stays", "base-of-changes");
         check(plan, laterBase.id(), ALLOWED, "base-of-changes");
         check(plan, pinned.id(), "pinned-stays", "pinned");
+        check(plan, inUse.id(), "in-use-stays", "in-use");
         check(plan, tagged.id(), ALLOWED, "tag");
         check(plan, held.id(), "held-stays", "held");
         check(plan, started.id(), "last-start-stays", "last-start");

@@ -79,6 +79,9 @@ final class Model {
     /** The backups that the user is removing. */
     final Set<Id> named = new HashSet<>();
 
+    /** The backups that unfinished operations read from. */
+    final Set<Id> inUse = new HashSet<>();
+
     final Set<Id> misdated = new HashSet<>();
     private final VolumeTruth volumeTruth = new VolumeTruth();
 
@@ -249,6 +252,9 @@ final class Model {
         if (!backups.isEmpty() || !moments.isEmpty() || effect == Effect.DAMAGES) {
             first.rereadMoments();
         }
+        assertThat(first.backups.keySet())
+                .as("guarantee 2: the source of an unfinished operation stays")
+                .containsAll(inUse);
         switch (effect) {
             case ADDS, BACKS_UP_VOLUMES ->
                 assertThat(Stream.concat(backups.stream(), moments.stream()).map(Promise::name))

@@ -64,6 +64,11 @@ class ModelTest extends SimulatedLives {
     }
 
     @Test
+    void theGuaranteesHoldForAnUnfinishedRestore() {
+        liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, UnfinishedRestore::play));
+    }
+
+    @Test
     void theGuaranteesHoldForAWorkloadThatIsOnlyRestored() {
         liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, Episode::restoredWorkload));
     }

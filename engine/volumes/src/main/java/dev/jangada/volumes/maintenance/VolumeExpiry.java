@@ -205,7 +205,7 @@ record VolumeExpiry(
     }
 
     /** The built-in dumps without which some kept backups would be worthless. Each refuses a removal by ID if one of those does. */
-    private List<Entry> dumps(KeepList others) {
+    List<Entry> dumps(KeepList others) {
         Map<Origin, List<VolumeBackup>> byRun = volumes.stream()
                 .filter(volume -> others.keeps(volume.id().toString()))
                 .collect(Collectors.groupingBy(VolumeBackup::origin));

@@ -1,5 +1,6 @@
 package dev.jangada.volumes.maintenance;
 
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.ClockDoubt;
@@ -36,12 +37,14 @@ import java.util.stream.Collectors;
  *
  * @param staying the backups of the cluster that are kept
  * @param needed what those backups and the recorded moments restore; it stays unless a user names it
+ * @param uses the unfinished operations that read from the backups of the cluster
  * @param recordedUntil the last recorded moment, if there is one
  */
 public record VolumeForgetter(
         VolumeHistory history,
         List<Backup> staying,
         VolumeNeeds needed,
+        List<SourceUse> uses,
         Optional<Instant> recordedUntil,
         TrustedTime time) {
     /** Plans the removal of what a retention policy does not keep. */
@@ -74,7 +77,29 @@ public record VolumeForgetter(
                 .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.FOR_NEXT_BACKUP, false))
                 .toList();
         KeepList list = expiry().keepList(policy, staying).with(restored()).with(forNext);
+        list = list.with(inUse());
         return list.with(expiry().confirmedImages(list));
+    }
+
+    /** What unfinished operations read, and what a restore has saved for its undo. With their built-in dumps, they refuse a removal by ID. */
+    private List<KeepList.Entry> inUse() {
+        var entries = new ArrayList<KeepList.Entry>();
+        for (SourceUse use : uses) {
+            history.volumes().stream()
+                    .filter(volume -> use.volumes().contains(SourceUse.key(volume.tree()))
+                            || volume.origin()
+                                    .backup()
+                                    .map(Id::toString)
+                                    .equals(Optional.of(use.backup().original()))
+                            || volume.origin()
+                                    .undoOf()
+                                    .equals(Optional.of(use.operation().id())))
+                    .forEach(volume -> entries.add(VolumeExpiry.entry(volume, use.reason(), true)));
+        }
+        if (!entries.isEmpty()) {
+            entries.addAll(expiry().dumps(new KeepList(entries)));
+        }
+        return entries;
     }
 
     private List<KeepList.Entry> restored() {

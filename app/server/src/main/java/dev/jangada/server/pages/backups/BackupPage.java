@@ -375,6 +375,7 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
             case DAMAGE -> BackupsMessage.DID_CHECK_REPOSITORY;
             case PIN -> BackupsMessage.DID_PIN;
             case UNPIN -> BackupsMessage.DID_UNPIN;
+            case USE -> throw new IllegalArgumentException("uses are not listed");
             case DRILL -> BackupsMessage.DID_DRILL;
         };
     }

@@ -198,7 +198,8 @@ public final class Restores {
         }
     }
 
-    private static Stream<String> undoneBy(Plan undo) {
+    /** The ID of the restore that a plan undoes, if it does. */
+    public static Stream<String> undoneBy(Plan undo) {
         return undo.header().notes().stream()
                 .filter(note -> note.message() == RestoreMessage.UNDOES)
                 .flatMap(note -> note.arguments().stream());

@@ -1,0 +1,71 @@
+package dev.jangada.operations.restore;
+
+import dev.jangada.backup.evidence.SourceUse;
+import dev.jangada.backup.evidence.SourceUse.Operation;
+import dev.jangada.kube.cluster.restore.Outcome;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.kube.cluster.restore.Restores;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.inuse.SourcesInUse;
+import dev.jangada.operations.source.ChosenMoment;
+import dev.jangada.operations.source.ClusterStateSource.Origin;
+import dev.jangada.volumes.store.VolumeBackup;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps the source of a restore from retention for as long as the restore can be resumed.
+ *
+ * @param origin empty if it reads from no backup
+ * @param volumes the volume backups that it writes
+ */
+public record RestoreSource(
+        Cluster cluster, PlannedRestore restore, Optional<Origin> origin, List<VolumeBackup> volumes) {
+
+    /**
+     * Deletes the folder of a restore, and leaves its source to the retention rules.
+     *
+     * @throws dev.jangada.problem.Problem if the restore is running, or its files cannot be deleted
+     */
+    public static void remove(Cluster cluster, RestoreFolder folder) {
+        cluster.restores().remove(folder);
+        new SourcesInUse(cluster).end(operation(folder.id()));
+    }
+
+    /** Must precede the first change. */
+    void keep() {
+        origin.ifPresent(from -> new SourcesInUse(cluster)
+                .keep(from.repository(), operation(restore.folder().id()), source(from)));
+    }
+
+    /** Follows an execution. An interrupted restore keeps its source without a limit, and one that can retry failures for a while. */
+    void settle() {
+        RestoreSummary summary = RestoreSummary.of(restore.folder());
+        if (restore.folder().state().isRunning()
+                || (summary.began().isPresent() && summary.ended().isEmpty())) {
+            return;
+        }
+        var uses = new SourcesInUse(cluster);
+        Operation own = operation(restore.folder().id());
+        if (summary.count(Outcome.FAILED) > 0) {
+            origin.ifPresent(from -> uses.keepForNow(from.repository(), own, source(from)));
+            return;
+        }
+        origin.ifPresent(from -> uses.end(from.repository(), own));
+        if (summary.ended().isPresent()) {
+            Restores.undoneBy(restore.plan()).forEach(undone -> uses.end(operation(undone)));
+        }
+    }
+
+    private SourcesInUse.Source source(Origin from) {
+        boolean withChanges = ChosenMoment.of(restore.source())
+                .flatMap(ChosenMoment::timeline)
+                .isPresent();
+        return new SourcesInUse.Source(from.backup(), withChanges, volumes);
+    }
+
+    private static Operation operation(String id) {
+        return new Operation(SourceUse.Type.RESTORE, id);
+    }
+}
