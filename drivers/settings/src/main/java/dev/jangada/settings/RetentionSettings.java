@@ -29,6 +29,8 @@ public record RetentionSettings(
         List<String> keepTags,
         Optional<KeepWithin> keepChanges) {
 
+    private static final KeepWithin RECENT = KeepWithin.parse("48h");
+
     public RetentionSettings {
         keepTags = List.copyOf(keepTags);
     }
@@ -36,6 +38,14 @@ public record RetentionSettings(
     /** How long the nightly run keeps recorded changes. */
     public KeepWithin keepChangesOrDefault() {
         return keepChanges.orElseGet(() -> KeepWithin.parse(SettingValues.fallback(Setting.RETENTION_KEEP_CHANGES)));
+    }
+
+    /**
+     * The age up to which all backups are kept. A rule by days or longer periods keeps only the newest backup of today, which may have stored a
+     * mistake, so it gets a default.
+     */
+    public Optional<KeepWithin> keepWithinOrDefault() {
+        return keepWithin.or(() -> Optional.of(RECENT).filter(_ -> (keepDaily | keepWeekly | keepMonthly | keepYearly) != 0));
     }
 
     /** These rules, with those of {@code other} for the backups or the changes if these have none. */

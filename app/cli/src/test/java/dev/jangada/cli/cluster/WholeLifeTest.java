@@ -120,7 +120,7 @@ final class WholeLifeTest {
         }
         if (given.subList(0, 2).equals(List.of("cluster", "reset"))) {
             // That of the page is not verified, and the one that the first reset makes is of a cluster that is gone.
-            assertThat(ran.err()).as(said).contains("Created and verified backup");
+            assertThat(ran.err()).as(said).contains("Created and verified backup", "is pinned until");
         }
         if (isInit) {
             Path settings = folder.resolve("shop/jangada.yaml");

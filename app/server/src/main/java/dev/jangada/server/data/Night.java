@@ -103,7 +103,7 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
                 .count();
         // As for restic, ages count from the newest backup.
         boolean isYoung = retention
-                .keepWithin()
+                .keepWithinOrDefault()
                 .flatMap(age -> kept.stream()
                         .max(Comparator.naturalOrder())
                         .map(newest -> newest.minus(age.period()).minusDays(age.hours() / HOURS)))

@@ -31,10 +31,10 @@ public final class ConfiguredRetention {
             policy = policy.keepChanges(
                     ResticDuration.parse(settings.keepChanges().get().toString()));
         }
-        if (settings.keepWithin().isPresent()) {
+        if (settings.keepWithinOrDefault().isPresent()) {
             policy = policy.keepWithin(
                     RetentionPeriod.LAST,
-                    ResticDuration.parse(settings.keepWithin().get().toString()));
+                    ResticDuration.parse(settings.keepWithinOrDefault().get().toString()));
         }
         for (String tag : settings.keepTags()) {
             policy = policy.keepTagged(Set.of(tag));

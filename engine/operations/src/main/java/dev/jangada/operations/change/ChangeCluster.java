@@ -183,6 +183,7 @@ public final class ChangeCluster implements AutoCloseable {
         listener.confirm();
         Toolchain toolchain = inventory().toolchain();
         checks.requireSameForAnsible(toolchain);
+        backup.ifPresent(this::pin);
         listener.changing();
         ClusterRun run = target.withLock(plan.action(), () -> runPlaybooks(toolchain, command, hasSnapshots, listener));
         listener.finished(run);
@@ -196,6 +197,12 @@ public final class ChangeCluster implements AutoCloseable {
             case INTERRUPTED -> new ChangeResult(false, ExitCode.INTERRUPTED);
             case FAILED, RUNNING, LOST -> new ChangeResult(false, ExitCode.FAILED);
         };
+    }
+
+    private void pin(Backup required) {
+        FreshBackup.pin(request.backups().orElseThrow(), required)
+                .until()
+                .ifPresent(end -> inventory().report(ChangeMessage.BACKUP_PINNED, required.id().brief(), end));
     }
 
     /** The volume data on the hosts that are changed; empty if the change only adds. A host that is lost has no data left to lose. */

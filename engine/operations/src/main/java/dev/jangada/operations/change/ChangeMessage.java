@@ -16,6 +16,8 @@ public enum ChangeMessage implements Message {
     NO_FRESH_BACKUP,
     /** Arguments: the backup, the cluster. */
     BACKUP_OF_OTHER,
+    BACKUP_PINNED,
+    BACKUP_NOT_PINNED,
     LOOKING,
     VOLUMES_NOT_JSON,
     NODE_DATA_UNKNOWN,

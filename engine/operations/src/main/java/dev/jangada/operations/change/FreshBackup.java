@@ -20,6 +20,10 @@ import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Duration;
 import java.util.List;
+import java.time.Instant;
+import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.operations.forget.PinBackup;
 import java.util.Optional;
 
 /** Requires a recent verified backup before a change that cannot be undone. */
@@ -85,6 +89,23 @@ final class FreshBackup {
         requireVolumes(cluster, data, result.volumes());
         listener.backupReady(created, true);
         return created;
+    }
+
+    /**
+     * Keeps the way back for as long as a tag would, so that pins do not pile up. A pin that lasts about as long, or longer, stays.
+     *
+     * @return the pin that the backup has now
+     * @throws Problem if it cannot be stored
+     */
+    static Pin pin(Cluster cluster, Backup backup) {
+        Instant now = cluster.clock().instant();
+        try (Repository repository = cluster.repository().open()) {
+            return new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(backup.cluster())), TrustedTime.at(now))
+                    .pin(backup, now.plus(Pin.OF_TAGGED).minus(Duration.ofDays(1)))
+                    .orElseGet(() -> new PinBackup(cluster, repository).pin(backup, Optional.of(Pin.OF_TAGGED)));
+        } catch (Problem problem) {
+            throw new Problem(problem, ExitCode.REFUSED, ChangeMessage.BACKUP_NOT_PINNED, backup.id().brief(), problem);
+        }
     }
 
     /** The run of volume backups that belongs to a backup; empty if it has none, or some of its data is missing or known to be damaged. */

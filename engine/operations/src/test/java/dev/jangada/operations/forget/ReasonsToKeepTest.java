@@ -181,6 +181,24 @@ class ReasonsToKeepTest {
     }
 
     @Test
+    void rulesByTheCalendarKeepTheLast48HoursUnlessTheUserSaysOtherwise() {
+        Backup first = stored.backUp(0);
+        Backup second = stored.backUp(1);
+        Backup yesterday = stored.backUp(2);
+        stored.backUp(3);
+
+        assertThat(removedBy("{keepMonthly: 1}")).containsExactlyInAnyOrder(first.id(), second.id());
+        assertThat(removedBy("{keepMonthly: 1, keepWithin: 1h}")).hasSize(3).contains(yesterday.id());
+        assertThat(removedBy("{keepLast: 1}")).hasSize(3).contains(yesterday.id());
+    }
+
+    private Set<Id> removedBy(String rules) {
+        return ForgetBackups.plan(stored.withSettings("retention: " + rules), stored.repository(), Request.byPolicy(RetentionPolicy.NONE))
+                .backups()
+                .removedIds();
+    }
+
+    @Test
     void aListDoesNotApplyTheRulesToAnotherCluster() {
         stored.backUp(0);
         Id other = incompleteBackupOfAnotherCluster();
