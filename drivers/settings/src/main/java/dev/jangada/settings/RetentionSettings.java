@@ -45,7 +45,8 @@ public record RetentionSettings(
      * mistake, so it gets a default.
      */
     public Optional<KeepWithin> keepWithinOrDefault() {
-        return keepWithin.or(() -> Optional.of(RECENT).filter(_ -> (keepDaily | keepWeekly | keepMonthly | keepYearly) != 0));
+        return keepWithin.or(
+                () -> Optional.of(RECENT).filter(_ -> (keepDaily | keepWeekly | keepMonthly | keepYearly) != 0));
     }
 
     /** These rules, with those of {@code other} for the backups or the changes if these have none. */

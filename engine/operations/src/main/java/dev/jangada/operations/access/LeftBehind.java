@@ -36,8 +36,12 @@ final class LeftBehind {
         present.putAll(repository.record().snapshots(absent));
     }
 
-    /** Those of some snapshots that are missing, and that Jangada is not known to have removed. */
-    Map<Id, Snapshot> among(Map<Id, Snapshot> former) {
+    /**
+     * Those of some snapshots that are missing, and that Jangada is not known to have removed.
+     *
+     * @param isCopy whether the repository also gets the audit records about backups that only its source has removed
+     */
+    Map<Id, Snapshot> among(Map<Id, Snapshot> former, boolean isCopy) {
         var all = new HashMap<>(former);
         all.putAll(present);
         EvidenceIndex evidence = index(all);
@@ -58,7 +62,8 @@ final class LeftBehind {
                                             && other.cluster().equals(backup.cluster())));
             // An audit record is written and copied after its backup. If only that is here, another machine has removed
             // the backup.
-            boolean isRemoved = mentioned.contains(backup.original().toString())
+            boolean isRemoved = !isCopy
+                    && mentioned.contains(backup.original().toString())
                     && evidence.pin(backup, now).isEmpty();
             if (!isHere && !isRemoved) {
                 missing.put(backup.id(), backup.snapshot());

@@ -10,6 +10,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.record.LocalRecord;
 import dev.jangada.repository.record.RecordFiles;
+import dev.jangada.settings.CopySettings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Remembers the backups in the repository that the settings name. When they name another one, or another one is at their location, what stayed
+ * Remembers the backups in the repository that the settings name, and in each of their copies. When they name another one, or another one is at their location, what stayed
  * behind is added to its record, and so counts as vanished. See "Moves" in {@code docs/design/record-of-snapshots.md}.
  */
 final class MoveWitness {
@@ -41,23 +42,31 @@ final class MoveWitness {
     private final Path records;
     private final Path settingsFile;
     private final Optional<String> cluster;
+    private final boolean isCopy;
     private final String prefix;
     private final Set<Id> skipped = new HashSet<>();
     private Optional<KnownBackups> known = Optional.empty();
     private boolean isMarked;
 
-    private MoveWitness(UserSetup user, Repository repository, LocalRecord local, Path records, Path settingsFile) {
+    private MoveWitness(
+            UserSetup user,
+            Repository repository,
+            LocalRecord local,
+            Path records,
+            Path settingsFile,
+            Optional<String> copy) {
         this.user = user;
         this.repository = repository;
         this.local = local;
         this.records = records;
         this.settingsFile = settingsFile.toAbsolutePath().normalize();
         this.cluster = user.settings().get().cluster().name();
-        this.prefix = digest(cluster.orElse(""));
+        this.isCopy = copy.isPresent();
+        this.prefix = digest(cluster.orElse("") + copy.map(name -> "/" + name).orElse(""));
     }
 
     /**
-     * Follows an open repository, if it is that of the settings. Unless that has changed, it makes no request. It never fails: without a result, the next
+     * Follows an open repository, if it is that of the settings or one of their copies. Unless that has changed, it makes no request. It never fails: without a result, the next
      * command compares again.
      *
      * @param records the directory with the local copies of all records
@@ -68,10 +77,13 @@ final class MoveWitness {
             Optional<LocalRecord> local = repository.record().local();
             Optional<RepositoryLocation> named =
                     user.settings().get().repository().url().map(RepositoryLocation::parse);
-            if (settings.isPresent()
-                    && local.isPresent()
-                    && named.filter(location::isSamePlace).isPresent()) {
-                new MoveWitness(user, repository, local.get(), records, settings.get()).follow();
+            boolean isFirst = named.filter(location::isSamePlace).isPresent();
+            Optional<String> copy = user.settings().get().copies().stream()
+                    .filter(each -> !isFirst && location.isSamePlace(RepositoryLocation.parse(each.url())))
+                    .map(CopySettings::name)
+                    .findFirst();
+            if (settings.isPresent() && local.isPresent() && (isFirst || copy.isPresent())) {
+                new MoveWitness(user, repository, local.get(), records, settings.get(), copy).follow();
             }
         } catch (Problem | IOException comparedByTheNextCommand) {
             return;
@@ -88,7 +100,7 @@ final class MoveWitness {
             List<Path> directories = directories();
             List<Path> markers =
                     markers(directories).stream().filter(this::isOwn).toList();
-            boolean hasExpected = markers.isEmpty() && compareWithEarlierRelease(directories);
+            boolean hasExpected = !isCopy && markers.isEmpty() && compareWithEarlierRelease(directories);
             for (Path marker : markers) {
                 compareWith(marker);
             }
@@ -116,8 +128,8 @@ final class MoveWitness {
             return;
         }
         boolean isReturning = Files.exists(knownIn(local.directory())) || isOlder(local.directory(), marker);
-        if (isReturning && former.location().equals(repository.location()) && !former.lacksFormer()) {
-            // Disks take turns.
+        if ((isReturning || isCopy) && former.location().equals(repository.location()) && !former.lacksFormer()) {
+            // Disks take turns, or a lost copy was created again.
             return;
         }
         var candidates = new TreeMap<>(hasSameId(directory) ? followed(local.onlyAt(directory)) : former.snapshots());
@@ -129,7 +141,7 @@ final class MoveWitness {
                         .values()
                         .removeIf(snapshot -> !snapshot.time().isAfter(newest)));
         if (!candidates.isEmpty()) {
-            var _ = expect(new LeftBehind(repository).among(candidates), Optional.of(former.location()));
+            var _ = expect(new LeftBehind(repository).among(candidates, isCopy), Optional.of(former.location()));
         }
     }
 
@@ -151,7 +163,7 @@ final class MoveWitness {
         var candidates = new TreeMap<Id, Snapshot>();
         others.stream().filter(this::hasSameId).forEach(other -> candidates.putAll(followed(local.onlyAt(other))));
         if (!candidates.isEmpty()) {
-            return expect(new LeftBehind(repository).among(candidates), Optional.empty());
+            return expect(new LeftBehind(repository).among(candidates, false), Optional.empty());
         }
         // The last run may belong to other settings with the same cluster name.
         if (others.isEmpty() || cluster.isEmpty() || !markers(directories).isEmpty()) {

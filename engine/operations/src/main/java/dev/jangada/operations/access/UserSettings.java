@@ -4,13 +4,16 @@ import dev.jangada.files.UserFolders;
 import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.SettingsFile;
 import dev.jangada.settings.TrustedWriters;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,10 +166,17 @@ public final class UserSettings {
         return Optional.ofNullable(path);
     }
 
-    /** Whether the file still names the repository that it named when it was read. */
+    /** Whether the file still names the repository and the copies that it named when it was read. */
     boolean namesSameRepository() {
         var again = new UserSettings(path(), member, environment, Notices.SILENT);
-        return again.get().repository().url().equals(get().repository().url());
+        return urls(again.get()).equals(urls(get()));
+    }
+
+    private static List<String> urls(Settings settings) {
+        return Stream.concat(
+                        settings.repository().url().stream(),
+                        settings.copies().stream().map(CopySettings::url))
+                .toList();
     }
 
     /** The Kubespray inventory that the settings name. */

@@ -202,7 +202,8 @@ public final class ChangeCluster implements AutoCloseable {
     private void pin(Backup required) {
         FreshBackup.pin(request.backups().orElseThrow(), required)
                 .until()
-                .ifPresent(end -> inventory().report(ChangeMessage.BACKUP_PINNED, required.id().brief(), end));
+                .ifPresent(end -> inventory()
+                        .report(ChangeMessage.BACKUP_PINNED, required.id().brief(), end));
     }
 
     /** The volume data on the hosts that are changed; empty if the change only adds. A host that is lost has no data left to lose. */

@@ -5,6 +5,8 @@ import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.Pin;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.kubespray.run.RunningObjects;
 import dev.jangada.operations.Cluster;
@@ -12,6 +14,7 @@ import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.VerifyBackup;
 import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.forget.PinBackup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -19,11 +22,8 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Duration;
-import java.util.List;
 import java.time.Instant;
-import dev.jangada.backup.format.Pin;
-import dev.jangada.backup.format.TrustedTime;
-import dev.jangada.operations.forget.PinBackup;
+import java.util.List;
 import java.util.Optional;
 
 /** Requires a recent verified backup before a change that cannot be undone. */
@@ -100,11 +100,17 @@ final class FreshBackup {
     static Pin pin(Cluster cluster, Backup backup) {
         Instant now = cluster.clock().instant();
         try (Repository repository = cluster.repository().open()) {
-            return new EvidenceIndex(new EvidenceStore(repository).list(Optional.of(backup.cluster())), TrustedTime.at(now))
+            return new EvidenceIndex(
+                            new EvidenceStore(repository).list(Optional.of(backup.cluster())), TrustedTime.at(now))
                     .pin(backup, now.plus(Pin.OF_TAGGED).minus(Duration.ofDays(1)))
                     .orElseGet(() -> new PinBackup(cluster, repository).pin(backup, Optional.of(Pin.OF_TAGGED)));
         } catch (Problem problem) {
-            throw new Problem(problem, ExitCode.REFUSED, ChangeMessage.BACKUP_NOT_PINNED, backup.id().brief(), problem);
+            throw new Problem(
+                    problem,
+                    ExitCode.REFUSED,
+                    ChangeMessage.BACKUP_NOT_PINNED,
+                    backup.id().brief(),
+                    problem);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.protection.CopyLag;
 import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.CopyAdvice;
 import dev.jangada.operations.catalog.DataKind;
@@ -13,7 +14,6 @@ import dev.jangada.operations.catalog.ExpiredData;
 import dev.jangada.operations.catalog.RecordedSnapshots;
 import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.copy.CopiedSnapshot;
@@ -179,8 +179,7 @@ public final class CopyBackups {
         }
         try {
             // Asked first, because a copy that fills the gaps must not hide that somebody deletes there.
-            Optional<LocalizedMessage> vanished = target.name()
-                    .flatMap(_ -> new RecordedSnapshots(opened).vanished().list());
+            Optional<VanishedSnapshots> vanished = target.name().map(_ -> new RecordedSnapshots(opened).vanished());
             if (isAll && target.name().isPresent() && !wanted.isEmpty()) {
                 var witness = new SourceWitness(source, opened);
                 witness.compare();
@@ -221,11 +220,14 @@ public final class CopyBackups {
      *
      * @param before what had vanished from it before the update
      */
-    private Optional<Problem> lossesOf(Repository copy, String name, Optional<LocalizedMessage> before) {
+    private Optional<Problem> lossesOf(Repository copy, String name, Optional<VanishedSnapshots> before) {
         var advice = new CopyAdvice(cluster.user().settings());
-        return before.map(list -> new RecordedSnapshots(copy)
+        return before.flatMap(VanishedSnapshots::list)
+                .flatMap(list -> new RecordedSnapshots(copy)
                         .problem(words -> advice.commandIn(name, words))
-                        .orElseGet(() -> new Problem(ExitCode.INCOMPLETE, UpkeepMessage.COPIED_AGAIN, name, list)))
+                        // Nobody has deleted what a new location has not had yet.
+                        .or(() -> before.filter(losses -> !losses.isAfterMove())
+                                .map(_ -> new Problem(ExitCode.INCOMPLETE, UpkeepMessage.COPIED_AGAIN, name, list))))
                 .or(() -> OpenDamage.read(copy)
                         .existing(copy.snapshots().ids())
                         .of(cluster.name())

@@ -41,14 +41,17 @@ class FreshBackupTest {
 
         assertThat(Duration.between(Instant.now(), end)).isBetween(Duration.ofDays(29), Duration.ofDays(30));
         var keepOne = ForgetBackups.Request.byPolicy(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1));
-        assertThat(ForgetBackups.plan(stored.cluster(), stored.repository(), keepOne).isEmpty()).isTrue();
+        assertThat(ForgetBackups.plan(stored.cluster(), stored.repository(), keepOne)
+                        .isEmpty())
+                .isTrue();
     }
 
     @Test
     void aShorterPinIsExtendedAndALongerOneStays() {
         var pins = new PinBackup(stored.cluster(), stored.repository());
         Instant soon = pins.pin(before, Optional.of(Duration.ofDays(2))).until().orElseThrow();
-        assertThat(FreshBackup.pin(stored.cluster(), before).until().orElseThrow()).isAfter(soon);
+        assertThat(FreshBackup.pin(stored.cluster(), before).until().orElseThrow())
+                .isAfter(soon);
 
         var _ = pins.pin(before, Optional.empty());
         assertThat(FreshBackup.pin(stored.cluster(), before).until()).isEmpty();
@@ -63,6 +66,7 @@ class FreshBackupTest {
         });
 
         assertThatThrownBy(() -> FreshBackup.pin(stored.cluster(), before))
-                .isInstanceOfSatisfying(Problem.class, refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.REFUSED));
+                .isInstanceOfSatisfying(
+                        Problem.class, refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.REFUSED));
     }
 }

@@ -193,7 +193,10 @@ class ReasonsToKeepTest {
     }
 
     private Set<Id> removedBy(String rules) {
-        return ForgetBackups.plan(stored.withSettings("retention: " + rules), stored.repository(), Request.byPolicy(RetentionPolicy.NONE))
+        return ForgetBackups.plan(
+                        stored.withSettings("retention: " + rules),
+                        stored.repository(),
+                        Request.byPolicy(RetentionPolicy.NONE))
                 .backups()
                 .removedIds();
     }

@@ -11,10 +11,12 @@ import dev.jangada.files.Directories;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ClusterOverrides;
 import dev.jangada.operations.access.FakeUser;
+import dev.jangada.operations.access.RepositoryOverrides;
 import dev.jangada.operations.access.Surroundings;
 import dev.jangada.operations.access.UserSettings;
 import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.catalog.RecordedSnapshots;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
@@ -28,6 +30,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -191,6 +194,55 @@ class RepositoryMoveTest {
         assertThat(machine.missed()).containsExactly(meanwhile);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rsync", "empty", "filled"})
+    void aCopyAtANewAddressLacksWhatOnlyTheOldOneHas(String how) throws IOException {
+        machine.withCopy("near").initCopy();
+        machine.backUp();
+        assertThat(machine.updateCopy().exitCode()).isEqualTo(ExitCode.DONE);
+        if (how.equals("rsync")) {
+            rsync("near", "far");
+        } else {
+            new Machine("third", "cais").use("far").init();
+        }
+        Id expired = machine.backUp();
+        machine.verify(expired);
+        assertThat(machine.updateCopy().exitCode()).isEqualTo(ExitCode.DONE);
+        machine.backUp();
+        machine.forget(expired);
+        if (how.equals("filled")) {
+            machine.copyTo("far");
+        }
+
+        machine.withCopy("far");
+
+        for (int night = 0; night < 2; night++) {
+            CopyBackups.Result update = machine.updateCopy();
+            assertThat(update.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+            assertThat(update.skipped().getFirst().in(Locale.ENGLISH))
+                    .contains("backup copy -r " + folder.resolve("near") + " --to " + folder.resolve("far"));
+        }
+        assertThat(machine.missedInCopy()).containsExactly(expired);
+        assertThat(machine.losses().isEmpty()).isTrue();
+
+        assertThat(machine.fetch("near", "far").exitCode()).isEqualTo(ExitCode.DONE);
+
+        assertThat(machine.updateCopy().exitCode()).isEqualTo(ExitCode.DONE);
+        assertThat(machine.losses().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aCopyAtANewAddressIsQuietIfTheFirstRepositoryFillsIt() throws IOException {
+        machine.withCopy("near").initCopy();
+        machine.backUp();
+        assertThat(machine.updateCopy().exitCode()).isEqualTo(ExitCode.DONE);
+
+        machine.withCopy("far").initCopy();
+
+        assertThat(machine.updateCopy().exitCode()).isEqualTo(ExitCode.DONE);
+        assertThat(machine.missedInCopy()).isEmpty();
+    }
+
     private void rsync(String from, String to) throws IOException {
         Path source = folder.resolve(from);
         try (Stream<Path> files = Files.walk(source)) {
@@ -221,6 +273,59 @@ class RepositoryMoveTest {
                     settings,
                     "cluster: {name: %s}\nrepository: {url: %s}\n".formatted(name, folder.resolve(repository)));
             return this;
+        }
+
+        Machine withCopy(String copy) throws IOException {
+            Files.writeString(
+                    use("old").settings,
+                    "copies: [{name: vault, url: %s}]\n".formatted(folder.resolve(copy)),
+                    StandardOpenOption.APPEND);
+            return this;
+        }
+
+        void initCopy() {
+            cluster()
+                    .repository()
+                    .forLocation("vault")
+                    .init("senha".toCharArray())
+                    .repository()
+                    .close();
+        }
+
+        CopyBackups.Result updateCopy() {
+            return copy(cluster(), "vault");
+        }
+
+        /** {@code backup copy -r FROM --to TO}. */
+        CopyBackups.Result fetch(String from, String to) {
+            var former = new RepositoryOverrides(
+                    Optional.of(folder.resolve(from).toString()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    Duration.ZERO);
+            return copy(
+                    cluster().withRepository(() -> former), folder.resolve(to).toString());
+        }
+
+        private CopyBackups.Result copy(Cluster cluster, String target) {
+            try (Repository repository = cluster.repository().open()) {
+                return new CopyBackups(
+                                cluster,
+                                repository,
+                                CopyTarget.named(cluster, target, Optional.empty()),
+                                Locale.ENGLISH)
+                        .run(CopyBackups.Request.ALL, CopyBackups.Listener.NONE);
+            }
+        }
+
+        List<Id> missedInCopy() {
+            try (Repository copy = cluster().repository().forLocation("vault").open()) {
+                return new RecordedSnapshots(copy)
+                        .vanished().backups().stream()
+                                .map(lost -> lost.backup().original())
+                                .toList();
+            }
         }
 
         Cluster cluster() {

@@ -26,8 +26,10 @@ record RetentionBounds(UserChoices rules) {
             long newer = Stream.concat(removed.stream(), kept.stream())
                     .filter(other -> other.truth().time().isAfter(made))
                     .count();
-            boolean hasDefault = rules.keepWithinDays == 0 && rules.keepDaily + rules.keepWeekly + rules.keepMonthly > 0;
-            boolean isWanted = newer < rules.keepLast || made.isAfter(now.minus(Duration.ofDays(hasDefault ? 2 : rules.keepWithinDays)));
+            boolean hasDefault =
+                    rules.keepWithinDays == 0 && rules.keepDaily + rules.keepWeekly + rules.keepMonthly > 0;
+            boolean isWanted = newer < rules.keepLast
+                    || made.isAfter(now.minus(Duration.ofDays(hasDefault ? 2 : rules.keepWithinDays)));
             assertThat(isWanted && backup.truth().suspect().isEmpty())
                     .as("guarantee 2: %s was removed against {%s}", backup.name(), rules.retention())
                     .isFalse();
