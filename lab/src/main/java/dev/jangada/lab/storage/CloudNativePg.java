@@ -61,8 +61,8 @@ public record CloudNativePg(VolumeLab lab) {
         lab.kubectl("rollout", "status", DEPLOYMENT, "-n", NAMESPACE, timeout);
     }
 
-    /** Creates the database, and starts transfers between its accounts. */
-    public void createBank(String namespace) {
+    /** Applies the manifest of the database, as Git has it. */
+    public void deploy(String namespace) {
         String manifest = """
                 apiVersion: postgresql.cnpg.io/v1
                 kind: Cluster
@@ -77,7 +77,6 @@ public record CloudNativePg(VolumeLab lab) {
                   storage: {size: 1Gi}
                   postgresql: {parameters: {jit: "off"}}
                 """.formatted(POSTGRES_IMAGE);
-        lab.kubectl("create", "namespace", namespace);
         // The Service of the webhook gets its endpoint a moment after the Pod is ready.
         Wait.until(
                 READY_TIMEOUT,
@@ -86,6 +85,12 @@ public record CloudNativePg(VolumeLab lab) {
                         == 0,
                 () -> new LabException(lab.tryKubectl(manifest, "apply", "-n", namespace, "--filename=-")
                         .stderr()));
+    }
+
+    /** Creates the database, and starts transfers between its accounts. */
+    public void createBank(String namespace) {
+        lab.kubectl("create", "namespace", namespace);
+        deploy(namespace);
         lab.exec(namespace, awaitHealthy(namespace), """
                 psql -qc 'CREATE TABLE accounts AS SELECT id, 1000 AS balance FROM generate_series(1, 20000) id' \\
                   -c 'ALTER TABLE accounts ADD PRIMARY KEY (id)' -c 'CREATE TABLE ledger (id bigserial)'

@@ -68,11 +68,11 @@ final class ReplacementOptions {
     }
 
     /** Empty lists select all. */
-    ReplacementPlanner.Request request(List<String> namespaces, List<String> pvcs) {
+    ReplacementPlanner.Request request(List<String> namespaces, List<String> pvcs, boolean isForced) {
         Selection selection = Selection.ALL
                 .withNamespaces(namespaces.stream().map(Glob::of).toList(), List.of())
                 .withNames(pvcs.stream().map(Glob::of).toList(), List.of());
         return new ReplacementPlanner.Request(
-                isNewCluster, selection, storageClasses, Optional.ofNullable(newClass), !noSecrets);
+                isNewCluster, selection, storageClasses, Optional.ofNullable(newClass), !noSecrets, isForced);
     }
 }

@@ -153,8 +153,9 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
                 named.isEmpty()
                         ? jangada.globals().namespaces()
                         : List.of(named.getFirst().namespace()),
-                named.stream().map(VolumeName::name).toList());
-        return run(cluster, ReplaceVolumes.plan(cluster, SourceName.parse(from), to, request, apply.force));
+                named.stream().map(VolumeName::name).toList(),
+                apply.force);
+        return run(cluster, ReplaceVolumes.plan(cluster, SourceName.parse(from), to, request));
     }
 
     /** The PVCs in the arguments, which must be in one namespace. */

@@ -127,6 +127,16 @@ final class RealOperatorsTest {
 
     @Test
     @Order(4)
+    void aClusterFromGitHasItsDataAfterNewCluster() {
+        lab.deleteNamespace(BANK);
+        trial.succeeds("volumes", "restore", "--new-cluster", "--from=" + backup, "--yes");
+        assertThat(owners()).isEqualTo("db-1= db-2=");
+        operator.deploy(BANK);
+        assertHealthy();
+    }
+
+    @Test
+    @Order(5)
     void aWholeRestoreBringsBackTheOperatorAndItsDatabase() {
         lab.deleteNamespace(BANK);
         lab.kubectl(
@@ -137,7 +147,7 @@ final class RealOperatorsTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void fluxDoesWhatThePlanPredicts() {
         var flux = new Flux(lab);
         flux.start("""

@@ -19,11 +19,7 @@ public final class ReplaceVolumes {
      * @throws Problem if the backup or the cluster cannot be read, or no PVC is selected
      */
     public static PlannedRestore plan(
-            Cluster cluster,
-            SourceName from,
-            SourceName.Live to,
-            ReplacementPlanner.Request request,
-            boolean isForced) {
+            Cluster cluster, SourceName from, SourceName.Live to, ReplacementPlanner.Request request) {
         try (var opened = new OpenSources();
                 var forPlanning = new OpenSources()) {
             ObjectSource backup = (request.isNewCluster() ? opened : forPlanning)
@@ -32,7 +28,7 @@ public final class ReplaceVolumes {
             SourceVolumes volumes = SourceVolumes.of(backup).orElseThrow();
             volumes.catalog().damaged().forEach(cluster.notices()::warn);
             volumes.failures()
-                    .flatMap(failures -> failures.check(from, request.selection()::wantsNamespace, isForced))
+                    .flatMap(failures -> failures.check(from, request.selection()::wantsNamespace, request.isForced()))
                     .ifPresent(cluster.notices()::warn);
             ObjectSource objects = request.isNewCluster() ? backup : live;
             var planner = new ReplacementPlanner(

@@ -166,6 +166,8 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NOT_CLAIMED_YET("data-not-claimed-yet"),
     DATA_SAME_VOLUME("data-same-volume"),
     DATA_MANUAL_VOLUME("data-manual-volume"),
+    DATA_OF_OPERATOR("data-of-operator"),
+    DATA_OPERATOR_HAS_BEGUN("data-operator-has-begun"),
     DATA_CLASS_MISSING("data-class-missing"),
     DATA_NO_PREVIOUS_VOLUME("data-no-previous-volume"),
     STORAGE_STATE("storage-state"),

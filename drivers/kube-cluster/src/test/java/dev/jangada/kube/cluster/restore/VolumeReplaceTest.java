@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore;
 import static dev.jangada.kube.cluster.restore.FakeVolumes.BACKED_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.data.ReservedVolumes;
 import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
@@ -68,9 +69,13 @@ final class VolumeReplaceTest extends VolumeDataTarget {
     }
 
     private Plan plan(ObjectSource source, Optional<String> newClass, String... namespaces) {
+        return plan(source, newClass, /* isForced= */ false, namespaces);
+    }
+
+    private Plan plan(ObjectSource source, Optional<String> newClass, boolean isForced, String... namespaces) {
         Restores restores = restoring.restores();
         var request = new ReplacementPlanner.Request(
-                source instanceof FakeSource, namespaces(namespaces), List.of(), newClass, true);
+                source instanceof FakeSource, namespaces(namespaces), List.of(), newClass, true, isForced);
         return new ReplacementPlanner(source, live, restores.key(), files, request)
                 .plan(restores.create(), "backup:test");
     }
@@ -349,6 +354,62 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         assertThat(Stream.of("grown", "dropped"))
                 .allMatch(name -> reserved.waitingFor(new ObjectKey(RestoredKinds.PVC, "git", name))
                         .isEmpty());
+    }
+
+    private ObjectNode ownedBy(String apiVersion, String kind, ObjectNode object) {
+        object.withArray("/metadata/ownerReferences")
+                .add(Made.yaml("{apiVersion: %s, kind: %s, name: db, uid: old, controller: true}", apiVersion, kind));
+        return object;
+    }
+
+    // Source: reconcileRestoredCluster and getOrphanPVCs of CloudNativePG.
+    @Test
+    void cloudNativePgGetsItsPvcsWithoutAnOwnerUnlessItHasBegun() {
+        FakeSource source = backup("bank", "fast");
+        for (String name : List.of("db-1", "db-2")) {
+            ObjectNode pvc = ownedBy("postgresql.cnpg.io/v1", "Cluster", claim("bank", name, "fast"));
+            pvc.withObject("/metadata/labels").put("cnpg.io/cluster", "db");
+            pvc.withObject("/metadata/annotations").put("cnpg.io/nodeSerial", name.substring(3));
+            source.add(pvc);
+        }
+        post(Made.namespace("bank"));
+        createBound(fromGit("bank", "db-2", "1Gi"));
+        files.beforeHelper = (_, temporary) -> assertThat(
+                        temporary.tree().at("/metadata/labels").has("cnpg.io/cluster"))
+                .isFalse();
+
+        RestoreReport report = apply(plan(source, Optional.empty(), "bank"), source);
+
+        assertThat(report.failures())
+                .map(failure -> failure.object().name() + " " + failure.reason().message())
+                .containsExactly("db-2 DATA_OPERATOR_HAS_BEGUN");
+        JsonNode created = api.get("/api/v1/namespaces/bank/persistentvolumeclaims/db-1");
+        assertThat(created.path("metadata").has("ownerReferences")).isFalse();
+        assertThat(created.at("/metadata/labels/cnpg.io~1cluster").asText()).isEqualTo("db");
+        assertThat(created.at("/metadata/annotations/cnpg.io~1nodeSerial").asText())
+                .isEqualTo("1");
+        assertThat(created.at("/status/phase").asText()).isEqualTo("Bound");
+        assertThat(contents("bank")).containsExactly(BACKED_UP, "");
+    }
+
+    @Test
+    void theVolumesOfOtherOperatorsAreReservedOnlyIfTheUserInsists() {
+        FakeSource source = backup("queue", "fast", "broker", "uploads")
+                .add(ownedBy("example.org/v1", "Search", claim("queue", "index", "fast")))
+                .add(ownedBy("core.strimzi.io/v1", "StrimziPodSet", Made.yaml("""
+                        {apiVersion: v1, kind: Pod, metadata: {namespace: queue, name: broker},
+                         spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: broker}}]}}
+                        """)));
+
+        assertThat(apply(plan(source, Optional.empty(), "queue"), source).failures())
+                .map(failure -> failure.object().name() + " " + failure.reason().message())
+                .containsExactlyInAnyOrder("broker DATA_OF_OPERATOR", "index DATA_OF_OPERATOR");
+        assertThat(apply(plan(source, Optional.empty(), /* isForced= */ true, "queue"), source)
+                        .failures())
+                .isEmpty();
+
+        Stream.of("broker", "index", "uploads").forEach(name -> createBound(fromGit("queue", name, "1Gi")));
+        assertThat(contents("queue")).containsExactly(BACKED_UP, BACKED_UP, BACKED_UP);
     }
 
     @Test

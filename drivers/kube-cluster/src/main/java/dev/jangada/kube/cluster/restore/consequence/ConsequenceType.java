@@ -74,6 +74,7 @@ public enum ConsequenceType implements Message {
     VOLUME_REATTACHED("volume-reattached", Category.NOTICE),
     VOLUME_NOT_CHECKED("volume-not-checked", Category.NOTICE),
     VOLUME_RESERVED("volume-reserved", Category.NOTICE),
+    PVC_FOR_OPERATOR("pvc-for-operator", Category.NOTICE),
     RESERVATION_ENDS("reservation-ends", Category.NOTICE),
     VOLUME_EMPTY("volume-empty", Category.NOTICE),
     NEW_NODE_PORTS("new-node-ports", Category.NOTICE),

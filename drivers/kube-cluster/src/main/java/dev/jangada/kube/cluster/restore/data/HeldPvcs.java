@@ -35,7 +35,7 @@ final class HeldPvcs {
 
     /** Labels and annotations with which a temporary PVC would count as bound, or would be pruned by a deployment tool. */
     private static final Pattern NOT_FOR_PROVISIONERS = Pattern.compile(
-            "(pv|kubectl)\\.kubernetes\\.io/|[^/]*(argoproj\\.io|fluxcd\\.io|helm\\.sh|jangada\\.dev)/|app\\.kubernetes\\.io/(instance|managed-by)$");
+            "(pv|kubectl)\\.kubernetes\\.io/|[^/]*(argoproj\\.io|cnpg\\.io|fluxcd\\.io|helm\\.sh|jangada\\.dev)/|app\\.kubernetes\\.io/(instance|managed-by)$");
 
     private final DataRun run;
     private final TargetObjects objects;

@@ -6,6 +6,7 @@ import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.KubeObject;
@@ -102,7 +103,7 @@ final class PvcSwap {
             return false;
         }
         if (live.isEmpty()) {
-            if (entry.has(PlannedData.Use.RESERVE)) {
+            if (entry.has(PlannedData.Use.RESERVE) && !entry.has(ConsequenceType.PVC_FOR_OPERATOR)) {
                 return phase(volume).equals("Available");
             }
             create(name, pauses);

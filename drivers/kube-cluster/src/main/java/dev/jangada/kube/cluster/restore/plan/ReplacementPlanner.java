@@ -24,6 +24,7 @@ import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
@@ -62,13 +63,15 @@ public final class ReplacementPlanner {
      * @param storageClasses only PVCs of these; empty for all
      * @param newClass for the new volumes, if it is another one
      * @param withSecrets whether a new cluster gets the Secrets that Git does not have
+     * @param isForced whether volumes are also restored for operators that may not use their files
      */
     public record Request(
             boolean isNewCluster,
             Selection selection,
             List<String> storageClasses,
             Optional<String> newClass,
-            boolean withSecrets) {}
+            boolean withSecrets,
+            boolean isForced) {}
 
     /** @param source the backup for a new cluster, and otherwise the target */
     public ReplacementPlanner(
@@ -221,6 +224,10 @@ public final class ReplacementPlanner {
                     RestoreMessage.DATA_RESERVED_ALREADY,
                     ReservedVolumes.filledBy(reserved.waitingFor(stored.key()).orElseThrow()));
         }
+        Optional<ObjectKey> owner = OperatorPvcs.owner(source, stored);
+        boolean isAdopted = owner.filter(OperatorPvcs::adoptsPvcs)
+                .filter(cluster -> live.isEmpty() && !exists(cluster))
+                .isPresent();
         // Git has such a PV too, and its storage may have survived.
         if (volume.or(() -> former.filter(_ -> request.newClass.isEmpty()))
                 .filter(found -> !FormerVolume.isProvisioned(found.tree()))
@@ -231,6 +238,16 @@ public final class ReplacementPlanner {
                 .filter(stored.tree().at("/spec/volumeName").asText()::equals)
                 .isPresent()) {
             return unwritten(Action.SKIP, stored, RestoreMessage.DATA_SAME_VOLUME);
+        }
+        if (owner.isPresent() && !isAdopted && !request.isForced) {
+            return unwritten(
+                    Action.CANNOT,
+                    stored,
+                    OperatorPvcs.adoptsPvcs(owner.get())
+                            ? RestoreMessage.DATA_OPERATOR_HAS_BEGUN
+                            : RestoreMessage.DATA_OF_OPERATOR,
+                    owner.get().toString(),
+                    stored.namespace());
         }
         // A PVC that exists has what Git asks for.
         String storageClass = live.map(ReplacementPlanner::classOf)
@@ -248,9 +265,19 @@ public final class ReplacementPlanner {
             return replacing(PlannedData.Use.REPLACE, live.get(), storageClass);
         }
         return PlanEntry.builder(Action.CREATE, kind(), stored.key(), stored.key())
-                .data(Optional.of(data(PlannedData.Use.RESERVE, stored, storageClass)))
-                .consequences(List.of(new Consequence(ConsequenceType.VOLUME_RESERVED, stored.key(), storageClass)))
+                .data(Optional.of(
+                        data(PlannedData.Use.RESERVE, isAdopted ? OperatorPvcs.orphan(stored) : stored, storageClass)))
+                .consequences(List.of(new Consequence(
+                        isAdopted ? ConsequenceType.PVC_FOR_OPERATOR : ConsequenceType.VOLUME_RESERVED,
+                        stored.key(),
+                        storageClass)))
                 .build();
+    }
+
+    private boolean exists(ObjectKey object) {
+        return target.kind(object.groupKind())
+                .flatMap(kind -> target.get(kind, object.namespace(), object.name()))
+                .isPresent();
     }
 
     private PlanEntry replacing(PlannedData.Use use, KubeObject pvc, String storageClass) {
