@@ -270,6 +270,7 @@ public final class Move implements AutoCloseable {
                 Application stopped = sides.application(source);
                 if (!sides.isOneCluster()) {
                     Sides.requireNone(stopped.running(), sourceName());
+                    sides.application(target).continueFrom(stopped);
                 }
                 // A copied Job may have finished in the source since. One of the target's own would block its CronJob.
                 var copier = new ObjectCopier(request(), sides.key(), steps().begun(Steps.Kind.OBJECTS));

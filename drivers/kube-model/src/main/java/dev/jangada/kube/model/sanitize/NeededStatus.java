@@ -16,6 +16,11 @@ public final class NeededStatus {
 
     public static final GroupKind QUOTA = new GroupKind("", "ResourceQuota");
 
+    /** The condition with which a HorizontalPodAutoscaler scales up from zero. */
+    public static final String SCALED_TO_ZERO = "ScaledToZero";
+
+    private static final GroupKind HPA = new GroupKind("autoscaling", "HorizontalPodAutoscaler");
+
     private static final Set<String> BUILTIN_GROUPS =
             BuiltinKinds.all().stream().map(ResourceKind::group).collect(Collectors.toUnmodifiableSet());
 
@@ -36,7 +41,16 @@ public final class NeededStatus {
     private NeededStatus() {}
 
     static boolean isNeeded(GroupKind kind, JsonNode tree) {
-        return hasEnded(kind, tree) || isQuotaExceededByWorkloads(kind, tree);
+        return hasEnded(kind, tree) || isQuotaExceededByWorkloads(kind, tree) || hasScaledToZero(kind, tree);
+    }
+
+    /** Whether a HorizontalPodAutoscaler has scaled its workload to zero. Without that condition, it takes it for switched off. */
+    public static boolean hasScaledToZero(GroupKind kind, JsonNode tree) {
+        return kind.equals(HPA)
+                && tree.at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(condition -> condition.path("type").asText().equals(SCALED_TO_ZERO)
+                                && condition.path("status").asText().equals("True"));
     }
 
     /** Whether a kind is not one of Kubernetes itself. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Restores workloads stopped, so that users can inspect a restored cluster before it starts working. Annotations store the old values, from
  * which {@link #resume} starts a workload again.
  *
- * <p>HorizontalPodAutoscalers are not changed: they do nothing while their target has zero replicas.
+ * <p>A HorizontalPodAutoscaler leaves zero replicas alone, unless it can scale to zero itself. Such a one gets a target that does not exist.
  */
 public final class WorkloadSuspension {
     /** The annotation with the original {@code spec.suspend}. */
@@ -27,6 +27,10 @@ public final class WorkloadSuspension {
     /** The node selector of a stopped DaemonSet, which no node matches. */
     private static final String STOPPED_SELECTOR = "jangada.dev/stopped";
 
+    /** Precedes the name of the target of a stopped autoscaler. */
+    private static final String NO_TARGET = "jangada-stopped-";
+
+    private static final GroupKind HPA = new GroupKind("autoscaling", "HorizontalPodAutoscaler");
     private static final String RETENTION_POLICY = "persistentVolumeClaimRetentionPolicy";
     private static final GroupKind JOB = new GroupKind("batch", "Job");
     private static final GroupKind DAEMON_SET = new GroupKind("apps", "DaemonSet");
@@ -63,6 +67,7 @@ public final class WorkloadSuspension {
     /** Scales Deployments, StatefulSets, ReplicaSets and ReplicationControllers to zero. A missing number of replicas means one. */
     public static Transform scaleToZero() {
         return (original, tree) -> {
+            stopAutoscaler(original, tree);
             if (!SCALED.contains(original.groupKind()) || !(tree.path("spec") instanceof ObjectNode spec)) {
                 return;
             }
@@ -76,6 +81,15 @@ public final class WorkloadSuspension {
                 retainPvcs(tree, spec);
             }
         };
+    }
+
+    private static void stopAutoscaler(ObjectKey original, ObjectNode tree) {
+        if (original.groupKind().equals(HPA)
+                && tree.at("/spec/minReplicas").asInt(1) == 0
+                && !isStopped(HPA, tree)
+                && tree.at("/spec/scaleTargetRef") instanceof ObjectNode target) {
+            target.put("name", NO_TARGET + target.path("name").asText());
+        }
     }
 
     /** With {@code whenScaled: Delete}, zero replicas would delete all PVCs. Retain is always explicit, because a merge keeps a live Delete. */
@@ -98,7 +112,8 @@ public final class WorkloadSuspension {
         return SCALED.contains(kind)
                 || kind.equals(JOB)
                 || kind.equals(TransformedKinds.CRON_JOB)
-                || kind.equals(DAEMON_SET);
+                || kind.equals(DAEMON_SET)
+                || kind.equals(HPA);
     }
 
     /** Whether a workload has the marks of a stopped restore. */
@@ -106,12 +121,18 @@ public final class WorkloadSuspension {
         if (kind.equals(DAEMON_SET)) {
             return tree.at("/spec/template/spec/nodeSelector").has(STOPPED_SELECTOR);
         }
+        if (kind.equals(HPA)) {
+            return tree.at("/spec/scaleTargetRef/name").asText().startsWith(NO_TARGET);
+        }
         JsonNode annotations = tree.path("metadata").path("annotations");
         return canStop(kind) && (annotations.has(SUSPEND) || annotations.has(REPLICAS) || annotations.has(WHEN_SCALED));
     }
 
     /** Starts a stopped workload in place, and removes the marks. A number of replicas that a user has set meanwhile stays. */
     public static void resume(ObjectNode tree) {
+        if (isStopped(HPA, tree) && tree.at("/spec/scaleTargetRef") instanceof ObjectNode target) {
+            target.put("name", target.path("name").asText().substring(NO_TARGET.length()));
+        }
         if (tree.at("/spec/template/spec") instanceof ObjectNode pod
                 && pod.path("nodeSelector") instanceof ObjectNode selector) {
             selector.remove(STOPPED_SELECTOR);

@@ -192,6 +192,7 @@ final class WorkloadRules {
         if (write.isDelete()) {
             return;
         }
+        stopped(write);
         TargetState.Autoscaler hpa = TargetState.Autoscaler.of(write.key(), write.after());
         Workload workload = state.workloadAfter(hpa.workload());
         int replicas = Math.min(Math.max(workload.replicas(), hpa.min()), hpa.max());

@@ -68,6 +68,7 @@ final class ObjectApplier {
     private final SourceObjects objects;
     private final RolloutRestorer rollouts;
     private final VolumeRetention retention;
+    private final IdleWorkloads idleWorkloads;
     private final MissingPvcs missingPvcs = new MissingPvcs();
 
     /** The uids of Services that this run has moved to a temporary node port, and that differ from the plan for that reason. */
@@ -101,6 +102,7 @@ final class ObjectApplier {
         this.objects = objects;
         this.rollouts = new RolloutRestorer(options, target, requests, creator, desiredState, termination);
         this.retention = new VolumeRetention(target, requests);
+        this.idleWorkloads = new IdleWorkloads(target, requests, objects);
     }
 
     /** Announces a PVC that the plan creates. If that fails, its StatefulSet is not written either. */
@@ -226,6 +228,7 @@ final class ObjectApplier {
                     return recreate(numbered, source, desired, live, owners);
                 }
                 Accepted accepted = updater.update(strategy, entry.kind(), desired, live, owners);
+                idleWorkloads.afterUpdate(entry, live, desired);
                 return EntryResult.done(numbered.number(), Outcome.CHANGED, accepted.object(), accepted.warnings());
             } catch (ApiStatusException failure) {
                 boolean mayPass = (failure.status() == Refusal.CONFLICT && strategy != UpdateStrategy.MERGE)
@@ -389,7 +392,7 @@ final class ObjectApplier {
                 : Json.object().putArray("managedFields");
     }
 
-    /** The status of the kinds that the user names, and of new custom resources that would otherwise run again. */
+    /** The status of the kinds that the user names, of new custom resources that would run again, and of new idle autoscalers. */
     private boolean wantsStatus(PlanEntry entry, KubeObject source) {
         if (options.statusKinds().contains(entry.kind().resourceName())) {
             return source.tree().has("status");
@@ -397,7 +400,8 @@ final class ObjectApplier {
         boolean isNew =
                 entry.action() == Action.CREATE || entry.updateStrategy().equals(Optional.of(UpdateStrategy.RECREATE));
         GroupKind kind = source.groupKind();
-        return isNew && NeededStatus.isCustom(kind) && NeededStatus.hasEnded(kind, source.tree());
+        return isNew
+                && (NeededStatus.hasEnded(kind, source.tree()) || NeededStatus.hasScaledToZero(kind, source.tree()));
     }
 
     private KubeObject patchStatus(PlanEntry entry, ObjectNode patch) throws ApiStatusException {

@@ -13,6 +13,7 @@ import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.sanitize.NeededStatus;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.problem.ExitCode;
 import java.util.Collection;
@@ -99,7 +100,7 @@ public final class Application {
 
     /** Stops all workloads as {@code --stopped} does, without waiting for their Pods. */
     public void stop() {
-        workloads()
+        Stream.concat(list(RestoredKinds.HPA), workloads().stream())
                 .forEach(workload -> update(
                         workload.key(), tree -> WorkloadSuspension.stopAll().apply(workload.key(), tree)));
     }
@@ -122,9 +123,27 @@ public final class Application {
         return running();
     }
 
-    /** Starts those of some workloads that are stopped. */
+    /** Starts those of some workloads that are stopped, and the autoscalers. */
     public void start(Collection<ObjectKey> workloads) {
-        workloads.forEach(workload -> update(workload, WorkloadSuspension::resume));
+        Stream.concat(workloads.stream(), list(RestoredKinds.HPA).map(KubeObject::key))
+                .forEach(workload -> update(workload, WorkloadSuspension::resume));
+    }
+
+    /** Gives these autoscalers what those of a stopped application in another cluster remember in their status. */
+    public void continueFrom(Application other) {
+        other.list(RestoredKinds.HPA)
+                .filter(autoscaler -> NeededStatus.hasScaledToZero(RestoredKinds.HPA, autoscaler.tree()))
+                .forEach(autoscaler -> updateStatus(
+                        autoscaler.key(),
+                        status -> status.set("conditions", autoscaler.tree().at("/status/conditions"))));
+    }
+
+    private void updateStatus(ObjectKey object, Consumer<ObjectNode> change) {
+        try {
+            objects.update(object, "/status", tree -> change.accept(tree.withObjectProperty("status")));
+        } catch (DataFailure failure) {
+            throw failure.reason().toProblem(ExitCode.FAILED);
+        }
     }
 
     /** The fields keep their managers. Otherwise, the next server-side apply that changes the replicas has a conflict. */

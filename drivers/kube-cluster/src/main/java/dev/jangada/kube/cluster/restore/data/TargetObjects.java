@@ -120,6 +120,11 @@ final class TargetObjects {
 
     /** Changes the newest version of an object, if it exists. The change is made again if someone else has written it meanwhile. */
     void update(ObjectKey key, Consumer<ObjectNode> change) {
+        update(key, "", change);
+    }
+
+    /** @param subresource such as {@code /status} */
+    void update(ObjectKey key, String subresource, Consumer<ObjectNode> change) {
         for (int attempt = 1; ; attempt++) {
             Optional<KubeObject> live = find(key);
             if (live.isEmpty()) {
@@ -131,8 +136,8 @@ final class TargetObjects {
                 return;
             }
             try {
-                var _ = requests.sendIdempotent(
-                        ApiRequest.of("PUT", path(key) + Requests.QUERY, ApiClient.JSON, Json.bytes(tree)));
+                var _ = requests.sendIdempotent(ApiRequest.of(
+                        "PUT", path(key) + subresource + Requests.QUERY, ApiClient.JSON, Json.bytes(tree)));
                 return;
             } catch (ApiStatusException failure) {
                 if (failure.status() != Refusal.CONFLICT || attempt == MAX_CONFLICTS) {

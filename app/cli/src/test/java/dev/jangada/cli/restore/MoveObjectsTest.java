@@ -1,0 +1,153 @@
+package dev.jangada.cli.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.CliResult;
+import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.Standalone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What controllers remember and announce, in moves and restores between two API servers. The tests write what those controllers would. */
+@Standalone
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // start() sets the field
+class MoveObjectsTest {
+
+    @AutoClose
+    private final ControlPlane source = controlPlane();
+
+    @AutoClose
+    private final ControlPlane target = controlPlane();
+
+    private Path home;
+
+    private static ControlPlane controlPlane() {
+        return ControlPlane.start(
+                options -> options.withoutControllerManager().apiServerFlags("--feature-gates=HPAScaleToZero=true"));
+    }
+
+    @BeforeAll
+    void start(@TempDir Path folder) {
+        home = folder;
+        Map.of("old", source, "new", target).forEach((name, cluster) -> {
+            CliResult setup = run("setup --no-schedule --cluster %s --kubeconfig %s -r %s"
+                    .formatted(name, cluster.kubeconfig(), folder.resolve(name)));
+            assertThat(setup.code()).as(setup.err()).isIn(0, 3);
+        });
+    }
+
+    @Test
+    void anIdleWorkloadCanWakeAfterARestore() throws IOException {
+        createWorker("idle");
+        scale(source, "idle", 0);
+        must("backup create --cluster old");
+        String restore = "restore --from backup:latest -n idle --cluster old --wait-for-pods 0s";
+
+        scale(source, "idle", 2);
+        must(restore + " --existing replace");
+        assertThat(canWake(source, "idle")).isTrue();
+
+        kubectl(source, "delete hpa,deployment worker -n idle");
+        must(restore);
+        assertThat(canWake(source, "idle")).isTrue();
+
+        kubectl(source, "delete hpa,deployment worker -n idle");
+        String report = must(restore + " --stopped");
+        assertThat(canWake(source, "idle")).isFalse();
+        must(report.replaceFirst("(?s).*jangada (restore start \\S+).*", "$1 --cluster old --wait-for-pods 0s"));
+        assertThat(canWake(source, "idle")).isTrue();
+    }
+
+    @Test
+    void anIdleWorkloadWakesOnlyOnTheRunningSide() throws IOException {
+        createWorker("queue");
+        scale(source, "queue", 2);
+        String move = "move -n queue --cluster old";
+        must(move + " --to new");
+        scale(source, "queue", 0);
+
+        must(move + " --switch");
+        assertThat(List.of(canWake(source, "queue"), canWake(target, "queue"))).containsExactly(false, true);
+
+        must(move + " --back");
+        assertThat(List.of(canWake(source, "queue"), canWake(target, "queue"))).containsExactly(true, false);
+    }
+
+    private void createWorker(String namespace) throws IOException {
+        kubectl(source, "create namespace " + namespace);
+        kubectl(source, "create deployment worker --image worker -n " + namespace);
+        apply(source, namespace, """
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: worker}
+                spec:
+                  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: worker}
+                  minReplicas: 0
+                  maxReplicas: 5
+                  metrics: [{type: External, external: {metric: {name: queue}, target: {type: Value, value: 10}}}]
+                """);
+    }
+
+    /** As the autoscaler of Kubernetes 1.37 scales. */
+    private static void scale(ControlPlane cluster, String namespace, int replicas) {
+        kubectl(cluster, "scale deployment/worker -n %s --replicas %d".formatted(namespace, replicas));
+        setStatus(
+                cluster,
+                namespace,
+                "hpa/worker",
+                "{'conditions':[{'type':'ScaledToZero','status':'%s'}]}".formatted(replicas == 0 ? "True" : "False"));
+    }
+
+    private static boolean canWake(ControlPlane cluster, String namespace) {
+        return get(
+                        cluster,
+                        namespace,
+                        "hpa/worker",
+                        "{.spec.scaleTargetRef.name},{.status.conditions[?(@.type=='ScaledToZero')].status}")
+                .equals("worker,True");
+    }
+
+    private static void setStatus(ControlPlane cluster, String namespace, String object, String status) {
+        kubectl(
+                cluster,
+                "patch %s -n %s --subresource status --type merge -p {\"status\":%s}"
+                        .formatted(object, namespace, status.replace('\'', '"')));
+    }
+
+    private static String get(ControlPlane cluster, String namespace, String object, String fields) {
+        return kubectl(cluster, "get %s -n %s -o jsonpath=%s".formatted(object, namespace, fields));
+    }
+
+    private void apply(ControlPlane cluster, String namespace, String manifest) throws IOException {
+        kubectl(
+                cluster,
+                "apply --server-side -n %s -f %s"
+                        .formatted(namespace, Files.writeString(home.resolve("manifest.yaml"), manifest)));
+    }
+
+    private static String kubectl(ControlPlane cluster, String line) {
+        return cluster.kubectl(line.split(" ", -1)).orFail().strip();
+    }
+
+    private CliResult run(String line) {
+        return CliResult.withEnvironment(
+                Map.of("HOME", home.toString()), false, (line + " --yes --lang en").split(" ", -1));
+    }
+
+    private String must(String line) {
+        CliResult result = run(line);
+        assertThat(result.code()).as(result.out() + result.err()).isZero();
+        return result.out().replaceAll("\\s+", " ");
+    }
+}
