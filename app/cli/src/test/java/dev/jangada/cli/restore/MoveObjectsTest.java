@@ -2,6 +2,8 @@ package dev.jangada.cli.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,67 @@ class MoveObjectsTest {
 
         must(move + " --back");
         assertThat(List.of(canWake(source, "queue"), canWake(target, "queue"))).containsExactly(true, false);
+    }
+
+    @Test
+    void onlyTheRunningSideClaimsAFixedAddress() throws IOException {
+        kubectl(source, "create namespace front");
+        apply(source, "front", """
+                apiVersion: v1
+                kind: Service
+                metadata:
+                  name: cilium
+                  annotations: {lbipam.cilium.io/ips: 192.0.2.10, service.beta.kubernetes.io/load-balancer-source-ranges: 192.0.2.0/24}
+                spec: {type: LoadBalancer, ports: [{port: 80}], allocateLoadBalancerNodePorts: false, loadBalancerClass: io.cilium/l2-announcer}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: dynamic}
+                spec: {type: LoadBalancer, ports: [{port: 80}]}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: external}
+                spec: {ports: [{port: 80}], externalIPs: [192.0.2.12]}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: kube-vip, annotations: {kube-vip.io/loadbalancerIPs: 192.0.2.11}}
+                spec:
+                  {type: LoadBalancer, loadBalancerIP: 192.0.2.11, ports: [{port: 25}], externalTrafficPolicy: Local,
+                   loadBalancerSourceRanges: [192.0.2.0/24]}
+                """);
+        List<JsonNode> running = services(source);
+        String claims = "{.items[*].spec.type}{.items[*].spec.externalIPs}";
+        String stopped = "ClusterIP LoadBalancer ClusterIP NodePort";
+        String move = "move -n front --cluster old";
+
+        assertThat(must(move + " --to new")).contains("192.0.2.10", "192.0.2.11", "192.0.2.12");
+        assertThat(get(target, "front", "services", claims)).isEqualTo(stopped);
+        assertThat(services(source)).isEqualTo(running);
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            must(move + " --switch");
+            assertThat(get(source, "front", "services", claims)).isEqualTo(stopped);
+            assertThat(services(target)).isEqualTo(running);
+
+            must(move + " --back");
+            assertThat(get(target, "front", "services", claims)).isEqualTo(stopped);
+            assertThat(services(source)).isEqualTo(running);
+        }
+        assertThat(get(source, "front", "services", "{..manager}")).doesNotContain("jangada");
+    }
+
+    private static List<JsonNode> services(ControlPlane cluster) {
+        return cluster.api()
+                .get("/api/v1/namespaces/front/services")
+                .path("items")
+                .valueStream()
+                .flatMap(service -> Stream.of(
+                        service.at("/metadata/annotations"),
+                        service.<ObjectNode>deepCopy()
+                                .withObjectProperty("spec")
+                                .remove(List.of("clusterIP", "clusterIPs"))))
+                .toList();
     }
 
     private void createWorker(String namespace) throws IOException {

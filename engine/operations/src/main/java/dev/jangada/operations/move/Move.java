@@ -271,6 +271,7 @@ public final class Move implements AutoCloseable {
                 if (!sides.isOneCluster()) {
                     Sides.requireNone(stopped.running(), sourceName());
                     sides.application(target).continueFrom(stopped);
+                    stopped.leaveAddressesTo(sides.application(target));
                 }
                 // A copied Job may have finished in the source since. One of the target's own would block its CronJob.
                 var copier = new ObjectCopier(request(), sides.key(), steps().begun(Steps.Kind.OBJECTS));
@@ -387,6 +388,9 @@ public final class Move implements AutoCloseable {
         } else if (mustStopTarget) {
             try (LiveSource target = sides.openTarget()) {
                 stop(sides.application(target), targetName(), listener);
+                if (!sides.isOneCluster()) {
+                    sides.application(target).withdrawAddresses();
+                }
             }
         }
         destination(timeouts, listener).revert();
@@ -434,8 +438,11 @@ public final class Move implements AutoCloseable {
 
     /** @throws Problem if the {@link #stoppedSide} cannot be stopped */
     public void stopAgain(MoveListener listener) {
-        try (LiveSource live = mayTargetRun() ? sides.openSource() : sides.openTarget()) {
-            stop(sides.application(live), stoppedSide(), listener);
+        try (LiveSource source = sides.openSource();
+                LiveSource target = sides.openTarget()) {
+            Application stopped = sides.application(mayTargetRun() ? source : target);
+            stop(stopped, stoppedSide(), listener);
+            stopped.leaveAddressesTo(sides.application(mayTargetRun() ? target : source));
         }
     }
 

@@ -70,6 +70,10 @@ final class MovePlanner {
             if (!sides.isOneCluster()) {
                 objects = objects(scratch, source, target);
                 checkWhatStaysBehind(workloads);
+                application
+                        .addresses()
+                        .forEach((service, addresses) -> warnings.add(LocalizedMessage.of(
+                                MoveMessage.MOVE_ADDRESS_FOLLOWS, service.path(), String.join(", ", addresses))));
             } else if (volumes.isEmpty() && obstacles.isEmpty()) {
                 obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_NO_VOLUME, request.names()));
             } else {

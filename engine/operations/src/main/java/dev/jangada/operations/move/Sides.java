@@ -87,6 +87,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
     void stopTargetIfItAnswers() {
         try (LiveSource live = openTarget()) {
             application(live).stop();
+            application(live).withdrawAddresses();
         } catch (Problem down) {
             if (Interruption.caused(down)) {
                 throw down;

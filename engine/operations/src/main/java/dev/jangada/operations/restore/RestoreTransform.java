@@ -6,6 +6,7 @@ import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.transform.FieldMapping;
+import dev.jangada.kube.model.transform.FixedAddresses;
 import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.NodeMapping;
@@ -51,6 +52,9 @@ public final class RestoreTransform {
         }
         if (options.has(RestoreFlag.STOPPED)) {
             steps.add(WorkloadSuspension.stopAll());
+        }
+        if (options.has(RestoreFlag.WITHOUT_ADDRESSES)) {
+            steps.add(FixedAddresses.withdrawAll());
         }
         return Transform.of(steps);
     }

@@ -31,6 +31,8 @@ public enum RestoreFlag implements Coded {
     VERBATIM("verbatim"),
     /** Restores all workloads stopped, and holds back what cannot be stopped or needs a running backend. */
     STOPPED("stopped"),
+    /** Services claim no fixed address. Used by moves. */
+    WITHOUT_ADDRESSES("without-addresses"),
     /** The user insists: nothing is held back or refused for a known danger. */
     FORCE("force"),
     /** Set by the planner if PVCs get new volumes or data. Releases without volume data refuse a plan with this flag. */

@@ -50,6 +50,7 @@ class StoredCodesTest {
                         "ignore_webhooks",
                         "verbatim",
                         "stopped",
+                        "without_addresses",
                         "force",
                         "volume_data");
     }

@@ -3,6 +3,7 @@ package dev.jangada.kube.model.transform;
 import dev.jangada.problem.Message;
 
 enum TransformMessage implements Message {
+    ADDRESSES_DAMAGED,
     AT,
     RULE_AT,
     OPERATION_AT,

@@ -6,9 +6,8 @@ import dev.jangada.kube.cluster.restore.source.CopiedServices;
 import dev.jangada.kube.cluster.restore.source.DefaultMark;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sanitize.AccountToken;
+import dev.jangada.kube.model.transform.FixedAddresses;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -48,7 +47,9 @@ final class AccessRules {
             write.add(ConsequenceType.TRAFFIC_CHANGES);
         }
         if (isCopy) {
-            sharedHosts(write, Stream.concat(spec.path("externalIPs").valueStream(), fixedAddresses(write.after())));
+            sharedHosts(
+                    write,
+                    Stream.concat(spec.path("externalIPs").valueStream(), FixedAddresses.requested(write.after())));
         } else if (write.addsObject()) {
             boolean hadAddress = !write.isCreate() || origin == ConsequenceAnalyzer.Origin.SAME_CLUSTER;
             if (hadAddress
@@ -59,7 +60,7 @@ final class AccessRules {
             }
             if (isBalanced
                     && (hadAddress || origin == ConsequenceAnalyzer.Origin.OTHER_CLUSTER)
-                    && fixedAddresses(write.after()).findAny().isEmpty()) {
+                    && FixedAddresses.requested(write.after()).findAny().isEmpty()) {
                 write.add(ConsequenceType.NEW_EXTERNAL_ADDRESS);
             }
         }
@@ -77,16 +78,6 @@ final class AccessRules {
                     ConsequenceType.NEW_NODE_PORTS,
                     taken.stream().map(String::valueOf).collect(Collectors.joining(", ")));
         }
-    }
-
-    /** The addresses that a Service requests from its load balancer, in its spec or as MetalLB, kube-vip and Cilium take them. */
-    private static Stream<JsonNode> fixedAddresses(JsonNode service) {
-        Stream<JsonNode> annotated = service.at("/metadata/annotations").properties().stream()
-                .filter(annotation ->
-                        annotation.getKey().toLowerCase(Locale.ROOT).matches(".*/(loadbalancerips|(lb-ipam-)?ips)"))
-                .map(Map.Entry::getValue);
-        return Stream.concat(Stream.of(service.at("/spec/loadBalancerIP")), annotated)
-                .filter(JsonNode::isTextual);
     }
 
     /** Analyzes a write to an Ingress or a route of the Gateway API. */

@@ -14,11 +14,16 @@ import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.sanitize.NeededStatus;
+import dev.jangada.kube.model.transform.FixedAddresses;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.problem.ExitCode;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -123,8 +128,9 @@ public final class Application {
         return running();
     }
 
-    /** Starts those of some workloads that are stopped, and the autoscalers. */
+    /** Starts those of some workloads that are stopped, and the autoscalers. Services get their addresses back. */
     public void start(Collection<ObjectKey> workloads) {
+        list(RestoredKinds.SERVICE).forEach(service -> update(service.key(), FixedAddresses::claim));
         Stream.concat(workloads.stream(), list(RestoredKinds.HPA).map(KubeObject::key))
                 .forEach(workload -> update(workload, WorkloadSuspension::resume));
     }
@@ -136,6 +142,33 @@ public final class Application {
                 .forEach(autoscaler -> updateStatus(
                         autoscaler.key(),
                         status -> status.set("conditions", autoscaler.tree().at("/status/conditions"))));
+    }
+
+    /** The Services that claim fixed addresses, with those. */
+    public SortedMap<ObjectKey, List<String>> addresses() {
+        var claimed = new TreeMap<ObjectKey, List<String>>();
+        list(RestoredKinds.SERVICE).forEach(service -> claimed.put(service.key(), FixedAddresses.of(service.tree())));
+        claimed.values().removeIf(List::isEmpty);
+        return claimed;
+    }
+
+    /** Makes all Services give up their fixed addresses. */
+    public void withdrawAddresses() {
+        addresses().keySet().forEach(service -> update(service, FixedAddresses::withdraw));
+    }
+
+    /** Makes those Services give up their fixed addresses that have one which the application will claim in another cluster. */
+    public void leaveAddressesTo(Application other) {
+        var wanted = new HashSet<String>();
+        other.list(RestoredKinds.SERVICE).map(KubeObject::tree).forEach(service -> {
+            FixedAddresses.claim(service);
+            wanted.addAll(FixedAddresses.of(service));
+        });
+        addresses().forEach((service, own) -> {
+            if (!Collections.disjoint(own, wanted)) {
+                update(service, FixedAddresses::withdraw);
+            }
+        });
     }
 
     private void updateStatus(ObjectKey object, Consumer<ObjectNode> change) {
