@@ -135,6 +135,27 @@ class MoveObjectsTest {
         assertThat(get(source, "front", "services", "{..manager}")).doesNotContain("jangada");
     }
 
+    @Test
+    void cronJobsRepeatOnlyAnInterruptedRun() {
+        kubectl(source, "create namespace cron");
+        List<String> names = List.of("done", "interrupted");
+        names.forEach(
+                name -> kubectl(source, "create cronjob %s -n cron --image job --schedule @daily".formatted(name)));
+        String move = "move -n cron --cluster old";
+        String times = "{.items[*].status.lastScheduleTime}";
+        must(move + " --to new");
+        names.forEach(
+                name -> setStatus(source, "cron", "cronjob/" + name, "{'lastScheduleTime':'2026-01-02T00:00:00Z'}"));
+        kubectl(source, "create job running -n cron --from cronjob/interrupted");
+
+        must(move + " --switch");
+        assertThat(get(target, "cron", "cronjobs", times)).isEqualTo("2026-01-02T00:00:00Z 2026-01-01T23:59:59Z");
+
+        setStatus(target, "cron", "cronjob/done", "{'lastScheduleTime':'2026-01-03T00:00:00Z'}");
+        must(move + " --back");
+        assertThat(get(source, "cron", "cronjobs", times)).isEqualTo("2026-01-03T00:00:00Z 2026-01-02T00:00:00Z");
+    }
+
     private static List<JsonNode> services(ControlPlane cluster) {
         return cluster.api()
                 .get("/api/v1/namespaces/front/services")

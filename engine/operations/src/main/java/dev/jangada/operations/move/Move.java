@@ -386,10 +386,12 @@ public final class Move implements AutoCloseable {
         if (mustStopTarget && isTargetDown && !sides.isOneCluster()) {
             sides.stopTargetIfItAnswers();
         } else if (mustStopTarget) {
-            try (LiveSource target = sides.openTarget()) {
+            try (LiveSource source = sides.openSource();
+                    LiveSource target = sides.openTarget()) {
                 stop(sides.application(target), targetName(), listener);
                 if (!sides.isOneCluster()) {
                     sides.application(target).withdrawAddresses();
+                    sides.application(source).skipRunsOf(sides.application(target));
                 }
             }
         }

@@ -17,15 +17,18 @@ import dev.jangada.kube.model.sanitize.NeededStatus;
 import dev.jangada.kube.model.transform.FixedAddresses;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.problem.ExitCode;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +38,8 @@ import java.util.stream.Stream;
 public final class Application {
 
     private static final GroupKind DEPLOYMENT = new GroupKind("apps", "Deployment");
+    private static final GroupKind CRON_JOB = new GroupKind("batch", "CronJob");
+    private static final String LAST_RUN = "lastScheduleTime";
 
     private final LiveSource cluster;
     private final List<String> namespaces;
@@ -135,13 +140,33 @@ public final class Application {
                 .forEach(workload -> update(workload, WorkloadSuspension::resume));
     }
 
-    /** Gives these autoscalers what those of a stopped application in another cluster remember in their status. */
+    /** Gives these CronJobs and autoscalers what those of a stopped application in another cluster remember in their status. */
     public void continueFrom(Application other) {
+        skipRunsOf(other);
         other.list(RestoredKinds.HPA)
                 .filter(autoscaler -> NeededStatus.hasScaledToZero(RestoredKinds.HPA, autoscaler.tree()))
                 .forEach(autoscaler -> updateStatus(
                         autoscaler.key(),
                         status -> status.set("conditions", autoscaler.tree().at("/status/conditions"))));
+    }
+
+    /** Keeps these CronJobs from repeating the runs of another cluster. A run that was stopped there is repeated, because its Job is not copied. */
+    public void skipRunsOf(Application other) {
+        Set<ObjectKey> interrupted = other.workloads().stream()
+                .flatMap(workload -> PodTemplates.controller(workload).stream())
+                .collect(Collectors.toSet());
+        other.list(CRON_JOB)
+                .forEach(cronJob -> lastRun(cronJob.tree().path("status"))
+                        .map(time -> interrupted.contains(cronJob.key()) ? time.minusSeconds(1) : time)
+                        .ifPresent(time -> updateStatus(cronJob.key(), status -> {
+                            if (lastRun(status).filter(time::isBefore).isEmpty()) {
+                                status.put(LAST_RUN, time.toString());
+                            }
+                        })));
+    }
+
+    private static Optional<Instant> lastRun(JsonNode status) {
+        return Optional.ofNullable(status.path(LAST_RUN).textValue()).map(Instant::parse);
     }
 
     /** The Services that claim fixed addresses, with those. */
