@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
+import dev.jangada.cli.TestObjects;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.kube.cluster.KubeconfigContext;
+import dev.jangada.kube.cluster.LiveCluster;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
+import dev.jangada.server.data.NamespaceContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
@@ -379,16 +386,74 @@ class HelmReleaseTest {
         assertThat(helm("history wiki")).isEqualTo(history);
     }
 
-    /** Flux keeps the records of a HelmRelease with a target namespace beside the HelmRelease. */
+    /** As Flux labels the objects of a HelmRelease with a target namespace, and keeps the records beside the HelmRelease. */
+    private void handToFlux(String... records) {
+        cluster.apply(TestObjects.object("Namespace", "flux-system"));
+        for (String name : records) {
+            String path = DOCS + "/secrets/sh.helm.release.v1." + name;
+            ObjectNode record = cluster.api().get(path);
+            record.withObjectProperty("metadata").retain("name", "labels").put("namespace", "flux-system");
+            cluster.apply(record);
+            cluster.api().delete(path);
+        }
+        cluster.kubectl(
+                        "label",
+                        "configmaps,statefulsets,secrets",
+                        "--all",
+                        "-n=docs",
+                        "helm.toolkit.fluxcd.io/name=docs")
+                .orFail();
+    }
+
+    @Test
+    void recordsInAnotherNamespaceDecideWhatHelmDoesNext() {
+        handToFlux("wiki.v1", "wiki.v2", "blog.v1");
+        user.must("backup", "create");
+        String plan = "-n docs --existing replace --dry-run";
+        cluster.api().delete(DOCS + "/configmaps/wiki");
+        assertThat(restore(plan)).doesNotContain("Helm");
+
+        cluster.kubectl("delete", "secret/sh.helm.release.v1.wiki.v2", "-n=flux-system")
+                .orFail();
+        assertThat(restore(plan))
+                .containsIgnoringWhitespaces("Helm keeps its current revision", "--release wiki -n docs");
+
+        cluster.kubectl("delete", "secret/sh.helm.release.v1.wiki.v1", "-n=flux-system")
+                .orFail();
+        assertThat(restore(plan)).containsIgnoringWhitespaces("Helm has no record of the release");
+        assertThat(restore("-n docs,flux-system --dry-run")).doesNotContain("Helm has no record");
+    }
+
+    @Test
+    void aCopyTakesNothingFromAReleaseWithRecordsInAnotherNamespace() {
+        handToFlux("blog.v1");
+        user.must("backup", "create");
+        String path = "/api/v1/namespaces/flux-system/secrets/sh.helm.release.v1.blog.v1";
+        ObjectNode original = cluster.api().get(path);
+
+        restore("-n docs,flux-system --namespace-mapping docs=staging --existing replace");
+        assertThat(cluster.api().get(path)).isEqualTo(original);
+
+        restore("-n docs,flux-system --namespace-mapping docs=test,flux-system=flux-test");
+        assertThat(helm("get manifest blog -n flux-test")).contains("ConfigMap").doesNotContain("ClusterRole");
+    }
+
+    @Test
+    void theWebUiListsAReleaseWithRecordsInAnotherNamespace() {
+        handToFlux("blog.v1");
+        try (LiveSource live =
+                LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"))) {
+            assertThat(NamespaceContents.read(live, "docs").releases())
+                    .map(HelmRevision::path)
+                    .containsExactly("flux-system/blog", "docs/wiki");
+        }
+    }
+
     @Test
     void aReleaseIsInTheNamespaceThatItsRecordNames() {
         String name = "/secrets/sh.helm.release.v1.blog.v1";
         String flux = "/api/v1/namespaces/flux-system";
-        cluster.kubectl("create", "namespace", "flux-system").orFail();
-        ObjectNode record = cluster.api().get(DOCS + name);
-        record.withObjectProperty("metadata").retain("name", "labels").put("namespace", "flux-system");
-        cluster.apply(record);
-        cluster.api().delete(DOCS + name);
+        handToFlux("blog.v1");
         user.must("backup", "create");
 
         for (String options : List.of("--release blog", "--release blog -n docs", "--release docs/blog")) {

@@ -11,6 +11,7 @@ import dev.jangada.kube.model.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * The parts of the applications in a namespace.
@@ -35,12 +36,22 @@ public record NamespaceContents(List<HelmRevision> releases, List<Workload> work
     public static NamespaceContents read(ObjectSource source, String namespace) {
         List<String> pvcs =
                 objects(source, PVC, namespace).stream().map(KubeObject::name).toList();
+        List<KubeObject> workloads = PodTemplates.WORKLOADS.stream()
+                .filter(kind -> !kind.kind().matches("Job|ReplicaSet"))
+                .flatMap(kind -> objects(source, kind, namespace).stream())
+                .toList();
+        var releases = new TreeMap<>(HelmRevision.newest(source, List.of(Glob.of(namespace))));
+        workloads.stream()
+                .flatMap(workload -> HelmRevision.releaseOf(workload).stream())
+                .filter(release -> release.startsWith(namespace + "/"))
+                .distinct()
+                .forEach(release -> releases.computeIfAbsent(
+                        release,
+                        _ -> HelmRevision.storedElsewhere(source, namespace, release.substring(namespace.length() + 1))
+                                .orElse(null)));
         return new NamespaceContents(
-                List.copyOf(
-                        HelmRevision.newest(source, List.of(Glob.of(namespace))).values()),
-                PodTemplates.WORKLOADS.stream()
-                        .filter(kind -> !kind.kind().matches("Job|ReplicaSet"))
-                        .flatMap(kind -> objects(source, kind, namespace).stream())
+                List.copyOf(releases.values()),
+                workloads.stream()
                         .map(workload -> {
                             var tree = workload.tree();
                             return new Workload(

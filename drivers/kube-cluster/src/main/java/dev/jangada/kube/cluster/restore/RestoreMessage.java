@@ -89,6 +89,7 @@ public enum RestoreMessage implements Message, Coded {
 
     HELD_BACK("held-back"),
     HELM_RELEASE_EXISTS("helm-release-exists"),
+    HELM_RECORD_OF_ORIGINAL("helm-record-of-original"),
     HELM_OTHER_REVISION("helm-other-revision"),
     HELM_RECORD_UNREADABLE("helm-record-unreadable"),
     SYSTEM_OBJECTS_MISSING("system-objects-missing"),

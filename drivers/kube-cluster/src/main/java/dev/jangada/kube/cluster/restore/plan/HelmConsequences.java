@@ -56,12 +56,17 @@ final class HelmConsequences {
                 .flatMap(release -> {
                     String[] parts = release.split("/", -1);
                     return byRelease
-                            .computeIfAbsent(release, _ -> judge(parts[0], parts[1]))
+                            .computeIfAbsent(release, _ -> judge(parts[0], parts[1], isOfFlux(object)))
                             .map(type -> new Consequence(type, written, parts[1] + " -n " + parts[0]));
                 });
     }
 
-    private Optional<ConsequenceType> judge(String namespace, String name) {
+    private static boolean isOfFlux(KubeObject object) {
+        return object.tree().at("/metadata/labels").has("helm.toolkit.fluxcd.io/name");
+    }
+
+    /** @param isOfFlux whether the records may be in another namespace */
+    private Optional<ConsequenceType> judge(String namespace, String name, boolean isOfFlux) {
         String targetNamespace = options.namespaceMapping().getOrDefault(namespace, namespace);
         boolean overwrites = options.existing() != ExistingPolicy.SKIP;
         boolean exists = targetHasNamespace.test(targetNamespace);
@@ -72,14 +77,20 @@ final class HelmConsequences {
                         .withClusterScoped(true)
                         .isAll();
         // Records are large, and most restores need not read them for this.
-        if (hasWholeNamespace && (overwrites || !exists)) {
+        if (hasWholeNamespace && !isOfFlux && (overwrites || !exists)) {
             return Optional.empty();
         }
         try {
             Optional<HelmRevision> stored = newest(inSource, source, namespace, name);
             Optional<HelmRevision> live =
                     exists ? newest(inTarget, target.source(), targetNamespace, name) : Optional.empty();
-            if (stored.filter(record -> (overwrites || live.isEmpty()) && objects.isRestored(record.key()))
+            // Flux does not manage a copy, so no record outside its namespace is its own.
+            if (isOfFlux && targetNamespace.equals(namespace)) {
+                stored = stored.or(() -> HelmRevision.storedElsewhere(source, namespace, name));
+                live = live.or(() -> HelmRevision.storedElsewhere(target.source(), namespace, name));
+            }
+            boolean writesRecord = overwrites || live.isEmpty();
+            if (stored.filter(record -> writesRecord && objects.isRestored(record.key()))
                     .isPresent()) {
                 return Optional.empty();
             }

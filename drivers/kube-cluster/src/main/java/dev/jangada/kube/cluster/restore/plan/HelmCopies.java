@@ -48,11 +48,15 @@ final class HelmCopies {
      * @return empty if it is unknown what the record lists
      */
     Optional<List<Consequence>> omissions(KubeObject object) {
-        String namespace = options.namespaceMapping().get(object.namespace());
-        if (namespace == null || !HelmRevision.KINDS.contains(object.groupKind())) {
+        Map<String, String> mapping = options.namespaceMapping();
+        if (mapping.isEmpty() || !HelmRevision.KINDS.contains(object.groupKind())) {
             return Optional.of(List.of());
         }
         JsonNode record = object.tree();
+        String namespace = HelmRelease.namespaceOf(record).map(mapping::get).orElse(mapping.get(object.namespace()));
+        if (namespace == null) {
+            return Optional.of(List.of());
+        }
         String name = record.at("/metadata/labels/name").asText();
         String release = namespace + "/" + name;
         return HelmRelease.objectsOf(record)

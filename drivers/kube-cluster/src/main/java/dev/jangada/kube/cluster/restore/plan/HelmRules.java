@@ -9,6 +9,7 @@ import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.kube.model.transform.HelmRelease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,18 @@ final class HelmRules {
     HelmRules(PlanContext context, ResourceKind kind) {
         this.context = context;
         this.kind = kind;
+    }
+
+    /** Why a record outside the mapped namespaces is not written: it would turn the original release into its copy. */
+    Optional<Reason> ofOriginal(KubeObject source) {
+        Map<String, String> mapping = context.options().namespaceMapping();
+        return Optional.of(source)
+                .filter(record -> !mapping.isEmpty() && !mapping.containsKey(record.namespace()))
+                .filter(record -> HelmRevision.of(record).isPresent())
+                .flatMap(record -> HelmRelease.namespaceOf(record.tree()))
+                .filter(namespace ->
+                        mapping.containsKey(namespace) && context.inventory().hasNamespace(namespace))
+                .map(namespace -> Reason.of(RestoreMessage.HELM_RECORD_OF_ORIGINAL, namespace));
     }
 
     /** Why a missing record is not created: existing objects stay as they are, so the revision that is deployed in the target must too. */

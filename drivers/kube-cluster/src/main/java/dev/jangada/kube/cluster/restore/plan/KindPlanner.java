@@ -162,6 +162,7 @@ final class KindPlanner {
                 .or(data::obstacle)
                 .or(() -> context.data().ofVolume(source).whyVolumeIsSkipped())
                 .or(() -> volumes.obstacle(kind.groupKind(), desired, found.isPresent()))
+                .or(() -> helm.ofOriginal(source))
                 .or(() -> found.isEmpty() ? helm.obstacle(desired) : Optional.empty());
         if (obstacle.isPresent()) {
             Action action = obstacle.get().message().isImpossible() ? Action.CANNOT : Action.SKIP;

@@ -11,6 +11,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.transform.HelmRelease;
+import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,9 +55,13 @@ public record HelmRevision(ObjectKey key, String release, int number, String sta
      * @param namespaces none for all
      */
     public static List<HelmRevision> in(ObjectSource source, ResourceKind kind, List<Glob> namespaces) {
+        return in(source, kind, namespaces, "*");
+    }
+
+    private static List<HelmRevision> in(ObjectSource source, ResourceKind kind, List<Glob> namespaces, String names) {
         Selection records = Selection.ALL
                 .withNamespaces(namespaces, List.of())
-                .withNames(List.of(Glob.of(PREFIX + "*")), List.of())
+                .withNames(List.of(Glob.of(PREFIX + names)), List.of())
                 .withSelectors(LabelSelector.of("owner=helm"), FieldSelector.ALL);
         var revisions = new ArrayList<HelmRevision>();
         var _ = source.read(kind, records, object -> of(object).ifPresent(revisions::add));
@@ -65,22 +70,50 @@ public record HelmRevision(ObjectKey key, String release, int number, String sta
 
     /** The records of both kinds. */
     static Stream<HelmRevision> all(ObjectSource source, List<Glob> namespaces) {
+        return all(source, namespaces, "*");
+    }
+
+    private static Stream<HelmRevision> all(ObjectSource source, List<Glob> namespaces, String names) {
         return KINDS.stream()
                 .flatMap(kind -> source.kinds().find(kind).stream())
                 .filter(kind -> source.coverage().covers(kind.groupKind()))
-                .flatMap(kind -> in(source, kind, namespaces).stream());
+                .flatMap(kind -> in(source, kind, namespaces, names).stream());
     }
 
     /** The newest record of each release, by {@link #path}. One that is {@link #pending} counts only if there is no other. */
     public static SortedMap<String, HelmRevision> newest(ObjectSource source, List<Glob> namespaces) {
+        return newest(all(source, namespaces));
+    }
+
+    private static SortedMap<String, HelmRevision> newest(Stream<HelmRevision> records) {
         var newest = new TreeMap<String, HelmRevision>();
-        all(source, namespaces)
-                .forEach(one -> newest.merge(
-                        one.path(),
-                        one,
-                        BinaryOperator.maxBy(Comparator.comparing((HelmRevision each) -> !each.pending())
-                                .thenComparingInt(HelmRevision::number))));
+        records.forEach(one -> newest.merge(
+                one.path(),
+                one,
+                BinaryOperator.maxBy(Comparator.comparing((HelmRevision each) -> !each.pending())
+                        .thenComparingInt(HelmRevision::number))));
         return newest;
+    }
+
+    /**
+     * The newest record of a release that has none in its own namespace, as under Flux. Empty too if only some namespaces can be read.
+     *
+     * @param namespace that of the release's objects
+     */
+    public static Optional<HelmRevision> storedElsewhere(ObjectSource source, String namespace, String name) {
+        return named(source, name).stream()
+                .filter(one -> one.releaseNamespace(source).equals(namespace))
+                .findFirst();
+    }
+
+    /** The newest records of the releases of a name, in all namespaces; none if only some can be read. */
+    static List<HelmRevision> named(ObjectSource source, String name) {
+        try {
+            return List.copyOf(newest(all(source, List.of(), name + ".v*").filter(one -> one.release.equals(name)))
+                    .values());
+        } catch (Problem forbidden) {
+            return List.of();
+        }
     }
 
     /** The release that an object belongs to, as {@link #path}, by the annotations that Helm sets since version 3.2. */

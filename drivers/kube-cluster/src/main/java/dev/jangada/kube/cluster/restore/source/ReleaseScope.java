@@ -139,18 +139,13 @@ public final class ReleaseScope {
 
     /** The releases whose objects are where the user looks, while their records are not. */
     private static List<HelmRevision> storedElsewhere(ObjectSource source, Selection selection, String name) {
-        try {
-            return HelmRevision.newest(source, List.of()).values().stream()
-                    .filter(one -> one.release().equals(name.substring(name.indexOf('/') + 1)))
-                    .filter(one -> {
-                        String namespace = one.releaseNamespace(source);
-                        return selection.wantsNamespace(namespace)
-                                && (!name.contains("/") || name.startsWith(namespace + "/"));
-                    })
-                    .toList();
-        } catch (Problem onlySomeNamespacesAreReadable) {
-            return List.of();
-        }
+        return HelmRevision.named(source, name.substring(name.indexOf('/') + 1)).stream()
+                .filter(one -> {
+                    String namespace = one.releaseNamespace(source);
+                    return selection.wantsNamespace(namespace)
+                            && (!name.contains("/") || name.startsWith(namespace + "/"));
+                })
+                .toList();
     }
 
     private static String listed(Collection<HelmRevision> releases) {
