@@ -16,6 +16,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -23,13 +24,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code jangada move}: moves an application to another cluster, or its volumes to another StorageClass or node. */
 @Command(name = "move")
 public final class MoveCommand implements Callable<Integer> {
 
     private final Jangada jangada;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
 
     @Option(names = "--to", paramLabel = "CLUSTER", descriptionKey = "move.to")
     @Nullable
@@ -44,8 +51,10 @@ public final class MoveCommand implements Callable<Integer> {
     @Option(names = "--target-is-down", descriptionKey = "move.target-is-down")
     private boolean isTargetDown;
 
-    @Option(names = "--allow-partial", descriptionKey = "move.allow-partial")
-    private boolean allowsPartial;
+    @Option(
+            names = {"--force", "--allow-partial"},
+            descriptionKey = "restore.insist")
+    private boolean isForced;
 
     @Option(
             names = "--wait-for-volumes",
@@ -93,9 +102,7 @@ public final class MoveCommand implements Callable<Integer> {
                     jangada.terminal(),
                     move,
                     output,
-                    Stream.concat(
-                                    Stream.of("--allow-partial").filter(_ -> allowsPartial),
-                                    ApplyOptions.longerWait(waitForVolumes))
+                    Stream.concat(Stream.of("--force").filter(_ -> isForced), ApplyOptions.longerWait(waitForVolumes))
                             .toList());
             try {
                 boolean isDone = goesBack ? goBack(move, view) : goOn(move, view);
@@ -126,7 +133,7 @@ public final class MoveCommand implements Callable<Integer> {
             view.state();
             return false;
         }
-        view.plan(move.plan(allowsPartial), switches);
+        view.plan(move.plan(isForced, switches), switches, typedRequest());
         if (dryRun.isOn()) {
             jangada.terminal().hint(CommandMessage.DRY_RUN);
             return true;
@@ -165,7 +172,7 @@ public final class MoveCommand implements Callable<Integer> {
             if (Interruption.caused(problem)) {
                 throw problem;
             }
-            jangada.terminal().note(RestoreCommandMessage.MOVE_NOT_CHECKED, problem);
+            jangada.terminal().note(MoveEndWarning.MOVE_NOT_CHECKED, problem);
             return false;
         }
         if (restarted.isPresent()) {
@@ -173,7 +180,7 @@ public final class MoveCommand implements Callable<Integer> {
             if (restarted.get().isOnlySide()) {
                 jangada.terminal()
                         .note(
-                                RestoreCommandMessage.MOVE_RUNS_ON_WRONG_SIDE,
+                                MoveEndWarning.MOVE_RUNS_ON_WRONG_SIDE,
                                 object,
                                 move.stoppedSide(),
                                 move.command(goesBack ? "--switch" : "--back"));
@@ -181,7 +188,7 @@ public final class MoveCommand implements Callable<Integer> {
             }
             jangada.terminal()
                     .note(
-                            RestoreCommandMessage.MOVE_RUNS_TWICE,
+                            MoveEndWarning.MOVE_RUNS_TWICE,
                             object,
                             move.stoppedSide(),
                             move.command(goesBack ? "--back" : "--switch"));
@@ -193,6 +200,15 @@ public final class MoveCommand implements Callable<Integer> {
         }
         view.state();
         return true;
+    }
+
+    /** The options that a move remembers only once it has begun. */
+    private Stream<String> typedRequest() {
+        return Stream.concat(
+                        Stream.of(spec.findOption("--to")),
+                        Objects.requireNonNull(spec.mixins().get("changes")).options().stream())
+                .flatMap(option -> option.originalStringValues().stream()
+                        .flatMap(value -> Stream.of(option.longestName(), value)));
     }
 
     private Move.Timeouts timeouts() {

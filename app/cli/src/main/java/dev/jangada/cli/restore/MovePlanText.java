@@ -106,7 +106,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
         terminal.paragraph(
                 Colour.RED,
                 terminal.text(
-                        RestoreCommandMessage.MOVE_BACK_LOSES,
+                        MoveEndWarning.MOVE_BACK_LOSES,
                         move.time(MovePhase.STARTING).orElseThrow(),
                         isOneCluster(move)));
         for (LaterWrites volume : writes) {
@@ -120,7 +120,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
                                             .limit(showAll ? Long.MAX_VALUE : MAX_EXAMPLES)
                                             .collect(Collectors.joining(", "))))
                             .orElseGet(() -> terminal.text(
-                                    RestoreCommandMessage.MOVE_WRITES_UNKNOWN,
+                                    MoveEndWarning.MOVE_WRITES_UNKNOWN,
                                     volume.name().toString())));
         }
         terminal.flush();

@@ -46,10 +46,18 @@ final class MoveView implements MoveListener {
     }
 
     /** @throws Problem if the plan has obstacles */
-    void plan(MovePlan plan, boolean switches) {
+    void plan(MovePlan plan, boolean switches, Stream<String> typed) {
         json.addPlan(plan);
         if (!options.isJson()) {
             new MovePlanText(terminal, move, options.showsAll()).print(plan, switches);
+        }
+        if (!plan.obstacles().isEmpty() && plan.canInsist()) {
+            Stream<String> more = switches ? Stream.of("--switch", "--force") : Stream.of("--force");
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    RestoreCommandMessage.MOVE_HELD_BACK,
+                    plan.obstacles().size(),
+                    command(Stream.concat(typed, more).toArray(String[]::new)));
         }
         if (!plan.obstacles().isEmpty()) {
             throw new Problem(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
+import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
 import java.io.IOException;
@@ -154,6 +155,62 @@ class MoveObjectsTest {
         setStatus(target, "cron", "cronjob/done", "{'lastScheduleTime':'2026-01-03T00:00:00Z'}");
         must(move + " --back");
         assertThat(get(source, "cron", "cronjobs", times)).isEqualTo("2026-01-03T00:00:00Z 2026-01-02T00:00:00Z");
+    }
+
+    @Test
+    void knownDangersAreHeldBackUntilTheUserInsists() throws IOException {
+        for (ControlPlane cluster : List.of(source, target)) {
+            kubectl(cluster, "create deployment dns --image registry.k8s.io/external-dns/external-dns:v0.19.0");
+        }
+        kubectl(source, "create namespace risky");
+        kubectl(source, "create ingress web -n risky --rule shop.example.org/=web:80");
+        apply(source, "risky", """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: web
+                  labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: flux-system}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec:
+                      containers: [{name: web, image: web}]
+                      volumes: [{name: time, hostPath: {path: /etc/localtime}}, {name: uploads, hostPath: {path: /srv/uploads}}]
+                """);
+        String move = "move -n risky --cluster old --to new";
+        assertThat(obstacles(move + " --switch"))
+                .containsExactly("move-host-path", "move-same-dns-owner", "move-cannot-stay-stopped");
+        assertThat(obstacles(move + " --map host:example.org=example.net")).containsExactly("move-host-path");
+        assertThat(target.api().answers("/api/v1/namespaces/risky")).isFalse();
+
+        must(run(move + " --map host:example.org=example.net")
+                .err()
+                .replaceFirst("(?s).*regardless:\\s+jangada ", "")
+                .replaceAll("\\s+", " ")
+                .strip());
+
+        assertThat(get(target, "risky", "ingress/web", "{..host}")).isEqualTo("shop.example.net");
+    }
+
+    private List<String> obstacles(String move) throws IOException {
+        CliResult result = run(move + " -o json");
+        assertThat(result.code()).as(result.err()).isEqualTo(5);
+        return Json.mapper().readTree(result.out()).path("obstacles").findValuesAsText("code");
+    }
+
+    @Test
+    void whatTheTargetWroteIsBackedUpBeforeItIsOverwritten() {
+        kubectl(source, "create namespace again");
+        String move = "move -n again --cluster old";
+        must(move + " --to new --switch");
+        kubectl(target, "create configmap written -n again");
+        must(move + " --back");
+
+        String saved =
+                run(move).err().replaceAll("\\s+", " ").replaceFirst(".*use: (--cluster new --from \\S+).*", "$1");
+
+        assertThat(must("get configmaps -n again " + saved)).contains("written");
     }
 
     private static List<JsonNode> services(ControlPlane cluster) {

@@ -59,6 +59,7 @@ public final class Move implements AutoCloseable {
     private @Nullable Repository repository;
     private @Nullable MoveBackup newest;
     private Set<ObjectKey> omitted = Set.of();
+    private boolean isForced;
 
     private Move(JournalFolders moves, Sides sides) {
         this.moves = moves;
@@ -191,10 +192,11 @@ public final class Move implements AutoCloseable {
     /**
      * Says what the move would do, while the source runs. It must precede {@link #prepare} and {@link #switchOver} then.
      *
-     * @param allowsPartial whether data that backups exclude may stay behind
+     * @param isForced whether the user insists
      * @throws Problem if a cluster or the repository cannot be read
      */
-    public MovePlan plan(boolean allowsPartial) {
+    public MovePlan plan(boolean isForced, boolean switches) {
+        this.isForced = isForced;
         if (sides.isOneCluster() && phase().equals(Optional.of(MovePhase.RETURNED))) {
             // The undo has ended that move.
             sides = sides.with(Optional.empty());
@@ -203,7 +205,7 @@ public final class Move implements AutoCloseable {
         var scratch = new JournalFolders(sides.source().workFolder().resolve("move-plans"));
         JournalFolder folder = scratch.create();
         cleanup.push(() -> scratch.remove(folder));
-        MovePlan plan = new MovePlanner(sides, allowsPartial).plan(new RestoreFolder(folder));
+        MovePlan plan = new MovePlanner(sides, isForced).plan(new RestoreFolder(folder), switches);
         omitted = plan.omitted();
         return plan;
     }
@@ -216,6 +218,8 @@ public final class Move implements AutoCloseable {
     public void prepare(Timeouts timeouts, MoveListener listener) {
         if (sides.journal().isEmpty()) {
             lock(moves.create());
+        } else if (journal().hasTargetWritten()) {
+            saveTarget(listener);
         }
         try (LiveSource source = sides.openSource();
                 LiveSource target = sides.openTarget()) {
@@ -228,6 +232,39 @@ public final class Move implements AutoCloseable {
         Optional.ofNullable(newest)
                 .ifPresent(copied -> new SourcesInUse(sides.source())
                         .endAllBut(repository(), operation(), use -> use.isOf(copied.backup())));
+    }
+
+    /** After going back, the target has the only copy of what it wrote. */
+    private void saveTarget(MoveListener listener) {
+        try (LiveSource live = sides.openTarget();
+                Repository own = sides.target().repository().open()) {
+            List<ObjectKey> pvcs =
+                    List.copyOf(sides.writtenBackups(live, journal()).keySet());
+            MoveBackup saved = listener.step(
+                    LocalizedMessage.of(MoveMessage.STEP_SAVE, targetName()),
+                    () -> MoveBackup.create(sides.target(), own, pvcs, listener.backup()));
+            sides.target()
+                    .notices()
+                    .announce(new Problem(
+                            ExitCode.DONE,
+                            MoveMessage.MOVE_WRITES_SAVED,
+                            targetName(),
+                            saved.source().toString()));
+        } catch (Problem failure) {
+            if (Interruption.caused(failure)) {
+                throw failure;
+            }
+            if (!isForced) {
+                throw new Problem(
+                        failure,
+                        ExitCode.REFUSED,
+                        MoveWarning.MOVE_WRITES_NOT_SAVED,
+                        targetName(),
+                        failure,
+                        command("--force"));
+            }
+            sides.target().notices().warn(failure);
+        }
     }
 
     /**

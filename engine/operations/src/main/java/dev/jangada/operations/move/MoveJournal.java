@@ -166,6 +166,7 @@ final class MoveJournal implements WrittenVolumes {
     /** Whether the target has run since it last got a complete copy, so that the next one overwrites what it has written. */
     boolean hasTargetWritten() {
         return time(MovePhase.STARTING)
+                .filter(_ -> phase() == MovePhase.RETURNED)
                 .filter(started ->
                         time(MovePhase.PREPARED).filter(started::isBefore).isEmpty())
                 .isPresent();

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param ofStopping what the user must know before they are stopped
  * @param objects the plan of the next restore, without volume data; empty if only volumes move, or the last one is unfinished
  * @param obstacles why the move cannot begin
+ * @param canInsist whether it would begin if the user insisted
  */
 public record MovePlan(
         List<Volume> volumes,
@@ -25,6 +26,7 @@ public record MovePlan(
         List<Consequence> ofStopping,
         Optional<Plan> objects,
         List<LocalizedMessage> obstacles,
+        boolean canInsist,
         List<LocalizedMessage> warnings) {
 
     /**

@@ -6,6 +6,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
@@ -23,6 +24,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.settings.SelectionSettings;
+import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
@@ -40,20 +42,21 @@ final class MovePlanner {
 
     private final Sides sides;
     private final MoveRequest request;
-    private final boolean allowsPartial;
+    private final boolean isForced;
     private final List<LocalizedMessage> obstacles = new ArrayList<>();
     private final List<LocalizedMessage> warnings = new ArrayList<>();
     private final Set<ObjectKey> omitted = new TreeSet<>();
+    private int heldBack;
 
-    /** @param allowsPartial whether data that backups exclude may stay behind */
-    MovePlanner(Sides sides, boolean allowsPartial) {
+    /** @param isForced whether the user insists */
+    MovePlanner(Sides sides, boolean isForced) {
         this.sides = sides;
         this.request = sides.request();
-        this.allowsPartial = allowsPartial;
+        this.isForced = isForced;
     }
 
     /** @param scratch gets the plan of the objects */
-    MovePlan plan(RestoreFolder scratch) {
+    MovePlan plan(RestoreFolder scratch, boolean switches) {
         try (LiveSource source = sides.openSource();
                 LiveSource target = sides.openTarget()) {
             RequiredNamespaces.check(request.options(), source, source);
@@ -70,10 +73,11 @@ final class MovePlanner {
             if (!sides.isOneCluster()) {
                 objects = objects(scratch, source, target);
                 checkWhatStaysBehind(workloads);
+                checkDns(source, target);
                 application
                         .addresses()
                         .forEach((service, addresses) -> warnings.add(LocalizedMessage.of(
-                                MoveMessage.MOVE_ADDRESS_FOLLOWS, service.path(), String.join(", ", addresses))));
+                                MoveWarning.MOVE_ADDRESS_FOLLOWS, service.path(), String.join(", ", addresses))));
             } else if (volumes.isEmpty() && obstacles.isEmpty()) {
                 obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_NO_VOLUME, request.names()));
             } else {
@@ -81,22 +85,27 @@ final class MovePlanner {
                         .filter(volume -> !volume.newClass().equals(volume.storageClass()))
                         .map(MovePlan.Volume::newClass)
                         .distinct()
-                        .forEach(name -> warnings.add(LocalizedMessage.of(MoveMessage.MOVE_TEMPLATES_STAY, name)));
+                        .forEach(name -> warnings.add(LocalizedMessage.of(MoveWarning.MOVE_TEMPLATES_STAY, name)));
             }
             if (sides.isOneCluster()) {
-                warnOfUnbound(application);
+                checkUnbound(application);
             }
             var analyzer = new OverwritePlanner(source, sides.key());
+            List<Consequence> ofStopping = workloads.stream()
+                    .flatMap(workload -> analyzer.ofStopping(workload).stream())
+                    .distinct()
+                    .toList();
+            if (switches && !ofStopping.isEmpty()) {
+                holdBack(LocalizedMessage.of(MoveWarning.MOVE_CANNOT_STAY_STOPPED, sides.sourceName()));
+            }
             return new MovePlan(
                     volumes,
                     omitted,
                     workloads.stream().map(KubeObject::key).toList(),
-                    workloads.stream()
-                            .flatMap(workload -> analyzer.ofStopping(workload).stream())
-                            .distinct()
-                            .toList(),
+                    ofStopping,
                     objects,
                     obstacles,
+                    heldBack == obstacles.size(),
                     warnings);
         }
     }
@@ -141,7 +150,7 @@ final class MovePlanner {
             } else if (content.isEmpty()) {
                 omitted.add(pvc.key());
                 staysBehind(LocalizedMessage.of(
-                        MoveMessage.MOVE_PVC_EXCLUDED,
+                        MoveWarning.MOVE_PVC_EXCLUDED,
                         name.toString(),
                         reason(survey.plan().notCovered(), name)
                                 .orElse(LocalizedMessage.of(MoveMessage.MOVE_NOT_SELECTED))));
@@ -149,7 +158,7 @@ final class MovePlanner {
                 List<String> excluded = content.get().copy().excludedPaths();
                 if (!excluded.isEmpty()) {
                     staysBehind(LocalizedMessage.of(
-                            MoveMessage.MOVE_PATHS_EXCLUDED, name.toString(), String.join(", ", excluded)));
+                            MoveWarning.MOVE_PATHS_EXCLUDED, name.toString(), String.join(", ", excluded)));
                 }
                 String storageClass = pvc.tree().at("/spec/storageClassName").asText("");
                 volumes.add(new MovePlan.Volume(
@@ -166,12 +175,12 @@ final class MovePlanner {
         return volumes;
     }
 
-    private void warnOfUnbound(Application application) {
+    private void checkUnbound(Application application) {
         for (KubeObject pvc : application.unboundPvcs()) {
             String storageClass = pvc.tree().at("/spec/storageClassName").asText("");
             if (request.mappings().of(MappingType.STORAGE_CLASS).containsKey(storageClass)) {
-                warnings.add(LocalizedMessage.of(
-                        MoveMessage.MOVE_PVC_NOT_BOUND, pvc.key().path(), storageClass));
+                holdBack(LocalizedMessage.of(
+                        MoveWarning.MOVE_PVC_NOT_BOUND, pvc.key().path(), storageClass));
             }
         }
     }
@@ -184,10 +193,15 @@ final class MovePlanner {
     }
 
     private void staysBehind(LocalizedMessage what) {
-        if (allowsPartial) {
-            warnings.add(what);
+        holdBack(isForced ? what : LocalizedMessage.of(MoveMessage.MOVE_IS_PARTIAL, what));
+    }
+
+    private void holdBack(LocalizedMessage danger) {
+        if (isForced) {
+            warnings.add(danger);
         } else {
-            obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_IS_PARTIAL, what));
+            obstacles.add(danger);
+            heldBack++;
         }
     }
 
@@ -201,15 +215,25 @@ final class MovePlanner {
                         .allMatch(List::isEmpty)
                 || !selection.selector().isAll()
                 || !selection.fieldSelector().isAll()) {
-            staysBehind(LocalizedMessage.of(MoveMessage.MOVE_OBJECTS_EXCLUDED));
+            staysBehind(LocalizedMessage.of(MoveWarning.MOVE_OBJECTS_EXCLUDED));
         }
-        workloads.stream()
-                .filter(workload -> PodTemplates.of(workload.tree())
-                        .at("/spec/volumes")
-                        .valueStream()
-                        .anyMatch(volume -> volume.has("hostPath")))
-                .forEach(workload -> warnings.add(LocalizedMessage.of(
-                        MoveMessage.MOVE_HOST_PATH, workload.key().toString())));
+        for (KubeObject workload : workloads) {
+            PodTemplates.of(workload.tree())
+                    .at("/spec/volumes")
+                    .valueStream()
+                    .map(volume -> volume.at("/hostPath/path").asText())
+                    .filter(path -> !path.isEmpty() && !SystemDirectories.isOfSystem(path))
+                    .forEach(path -> holdBack(LocalizedMessage.of(
+                            MoveWarning.MOVE_HOST_PATH, workload.key().toString(), path)));
+        }
+    }
+
+    private void checkDns(LiveSource source, LiveSource target) {
+        ExternalDns.sharedHost(source, request.options())
+                .ifPresent(host -> ExternalDns.owners(source).stream()
+                        .filter(ExternalDns.owners(target)::contains)
+                        .forEach(owner -> holdBack(LocalizedMessage.of(
+                                MoveWarning.MOVE_SAME_DNS_OWNER, owner, host, sides.targetName()))));
     }
 
     private Optional<Plan> objects(RestoreFolder scratch, LiveSource source, LiveSource target) {
@@ -237,18 +261,15 @@ final class MovePlanner {
         sides.journal()
                 .filter(MoveJournal::hasTargetWritten)
                 .ifPresent(journal -> warnings.add(LocalizedMessage.of(
-                        MoveMessage.MOVE_OVERWRITES_WRITES,
+                        MoveWarning.MOVE_OVERWRITES_WRITES,
                         sides.targetName(),
-                        journal.time(MovePhase.STARTING).orElseThrow(),
-                        sides.target()
-                                .hints()
-                                .command("jangada", "backup", "create", "-n", request.names(), "--volumes"))));
+                        journal.time(MovePhase.STARTING).orElseThrow())));
 
         boolean isPartlyWritten = there.pvcs().stream()
                 .anyMatch(pvc -> !DataMarks.incompleteSince(pvc).isEmpty());
         if (!earlier.isEmpty() && (isPartlyWritten || Steps.holdsPvcs(earlier.getLast()))) {
             // A plan would only say that its PVCs are in the way.
-            warnings.add(LocalizedMessage.of(MoveMessage.MOVE_FINISHES_FIRST));
+            warnings.add(LocalizedMessage.of(MoveWarning.MOVE_FINISHES_FIRST));
             return Optional.empty();
         }
         Plan plan = copier.plan(scratch, source, target, Optional.empty());

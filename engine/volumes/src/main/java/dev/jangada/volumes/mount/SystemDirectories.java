@@ -111,6 +111,12 @@ public record SystemDirectories(List<String> allowed) {
         }
     }
 
+    /** Whether a path is a part of every node, such as its logs or sockets, or contains one. */
+    public static boolean isOfSystem(String path) {
+        return PROTECTED_PATHS.stream()
+                .anyMatch(system -> isIn(normalized(path), system) || isIn(system, normalized(path)));
+    }
+
     boolean allows(String path) {
         return allowed.stream().anyMatch(directory -> isIn(normalized(path), directory));
     }

@@ -1,0 +1,31 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.problem.Warning;
+
+/** The dangers that the plan of a move names. */
+public enum MoveWarning implements Warning {
+    MOVE_PVC_EXCLUDED(Outcome.HELD_BACK),
+    MOVE_PATHS_EXCLUDED(Outcome.HELD_BACK),
+    MOVE_OBJECTS_EXCLUDED(Outcome.HELD_BACK),
+    MOVE_HOST_PATH(Outcome.HELD_BACK),
+    MOVE_PVC_NOT_BOUND(Outcome.HELD_BACK),
+    MOVE_CANNOT_STAY_STOPPED(Outcome.HELD_BACK),
+    MOVE_SAME_DNS_OWNER(Outcome.HELD_BACK),
+    MOVE_WRITES_NOT_SAVED(Outcome.HELD_BACK),
+    MOVE_OVERWRITES_WRITES(Outcome.PUT_RIGHT),
+    MOVE_ADDRESS_FOLLOWS(Outcome.PUT_RIGHT),
+    MOVE_FINISHES_FIRST(Outcome.PUT_RIGHT),
+    /** Every volume that exists moves, and a later one gets the class that its manifest asks for. */
+    MOVE_TEMPLATES_STAY(Outcome.NOTED);
+
+    private final Outcome outcome;
+
+    MoveWarning(Outcome outcome) {
+        this.outcome = outcome;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return outcome;
+    }
+}
