@@ -12,7 +12,7 @@ metadata:
   name: jangada
   namespace: jangada
 ---
-# Reads everything, including Secrets. "get" on nodes/proxy also allows commands in Pods, so protect the token like an administrator's.
+# Reads everything, including Secrets, so protect the token like an administrator's. "get" on "*" would allow commands in Pods, through nodes/proxy.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -20,7 +20,10 @@ metadata:
 rules:
 - apiGroups: ["*"]
   resources: ["*"]
-  verbs: ["get", "list"]
+  verbs: ["list"]
+- apiGroups: [""]
+  resources: ["namespaces", "nodes", "pods", "persistentvolumeclaims", "persistentvolumes"]
+  verbs: ["get"]
 - nonResourceURLs: ["/api", "/api/*", "/apis", "/apis/*", "/version", "/livez", "/readyz"]
   verbs: ["get"]
 ---

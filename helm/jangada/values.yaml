@@ -20,7 +20,7 @@ clusters: {}
 #    # Also records every change. Requires settings.cluster.etcd. To stop recording, set it to false:
 #    # without the value, a recorder that has run before counts as failing.
 #    recorder: false
-#    # An existing PVC that keeps the state between runs. Without it, every step is due in every run.
+#    # An existing PVC that keeps the state between runs, instead of the one that "state" below creates.
 #    stateClaim: ""
 #    # The content of jangada.yaml.
 #    settings:
@@ -44,6 +44,13 @@ timeZone: Etc/UTC
 # Sets schedule.timeout. Kubernetes stops the Job 15 minutes later, even during volume backups and drills.
 timeoutMinutes: 240
 
+# The PVCs that keep the state between runs: one for each cluster, and one for the web UI.
+state:
+  enabled: true
+  # Default: the default StorageClass. If there is none, or Helm cannot look it up, as in Argo CD, no PVC is created.
+  storageClass: ""
+  size: 5Gi
+
 web:
   enabled: false
   # An existing Secret with the key "users", as "jangada serve add-user" writes it.
@@ -54,7 +61,7 @@ web:
   envSecret: ""
   # Mounts the Secrets of all clusters, so that users can open a cluster. Otherwise only the overview works.
   openClusters: false
-  # An existing PVC for the audit log and restore journals.
+  # An existing PVC for the audit log and restore journals, instead of the one that "state" above creates.
   stateClaim: ""
   # More options for "jangada serve", such as --allow-changes or --trusted-proxy.
   args: []

@@ -26,6 +26,29 @@ jangada.dev/cluster: {{ . | quote }}
 {{ range .Values.clusters }}{{ if .local }}true{{ end }}{{ end }}
 {{- end }}
 
+{{/*
+The name of a PVC for the state if the chart creates it, or else nothing. Takes root and claim.
+Without a StorageClass, it would never be bound, and no backup would start.
+*/}}
+{{- define "jangada.ownClaim" -}}
+{{- $state := .root.Values.state }}
+{{- if $state.enabled }}
+{{- $canBind := or $state.storageClass (lookup "v1" "PersistentVolumeClaim" .root.Release.Namespace .claim) }}
+{{- if not $canBind }}
+{{- range (lookup "storage.k8s.io/v1" "StorageClass" "" "").items }}
+{{- $canBind = or $canBind (eq (dig "metadata" "annotations" "storageclass.kubernetes.io/is-default-class" "" .) "true") }}
+{{- end }}
+{{- end }}
+{{- if $canBind }}{{ .claim }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* The PVC for the state of a cluster's runs; empty if there is none. Takes root and name. */}}
+{{- define "jangada.stateClaim" -}}
+{{- $own := dict "root" .root "claim" (printf "%s-%s-state" (include "jangada.prefix" .root) .name) }}
+{{- or (get .root.Values.clusters .name).stateClaim (include "jangada.ownClaim" $own) }}
+{{- end }}
+
 {{/* The jangada.yaml of a cluster. Takes root and name. Relative paths lead to the keys of the cluster's Secret. */}}
 {{- define "jangada.settings" -}}
 {{- $cluster := get .root.Values.clusters .name }}
@@ -190,7 +213,8 @@ spec:
   - name: jangada
     image: {{ include "jangada.image" .root | quote }}
     imagePullPolicy: {{ $values.image.pullPolicy }}
-    args: {{ concat .args (list "--fleet" "/etc/jangada/fleet") (.name | empty | ternary list (list "--cluster" .name)) | toJson }}
+    {{- $fleet := concat (list "--fleet" "/etc/jangada/fleet") (.name | empty | ternary list (list "--cluster" .name)) }}
+    args: {{ concat .args (eq .component "state" | ternary list $fleet) | toJson }}
     {{- with $values.env }}
     env: {{ toJson . }}
     {{- end }}

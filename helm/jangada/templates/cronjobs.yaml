@@ -26,6 +26,7 @@ spec:
       template:
         {{- include "jangada.pod" (dict
           "root" $ "component" "backup" "name" $name "args" (list "schedule" "run") "restartPolicy" "Never"
-          "clusters" (list $name) "readsLocal" $cluster.local "envSecret" $cluster.envSecret "stateClaim" $cluster.stateClaim
+          "clusters" (list $name) "readsLocal" $cluster.local "envSecret" $cluster.envSecret
+          "stateClaim" (include "jangada.stateClaim" (dict "root" $ "name" $name))
         ) | trim | nindent 8 }}
 {{- end }}

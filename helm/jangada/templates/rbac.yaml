@@ -16,7 +16,7 @@ automountServiceAccountToken: false
 {{- if $hasLocal }}
 {{- $role := printf "%s:%s-reader" .Release.Namespace .Release.Name }}
 ---
-# Reads everything, including Secrets. "get" on nodes/proxy also allows commands in Pods, so protect the token like an administrator's.
+# Reads everything, including Secrets, so protect the token like an administrator's. "get" on "*" would allow commands in Pods, through nodes/proxy.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -26,7 +26,10 @@ metadata:
 rules:
 - apiGroups: ["*"]
   resources: ["*"]
-  verbs: ["get", "list"]
+  verbs: ["list"]
+- apiGroups: [""]
+  resources: ["namespaces", "nodes", "pods", "persistentvolumeclaims", "persistentvolumes"]
+  verbs: ["get"]
 - nonResourceURLs: ["/api", "/api/*", "/apis", "/apis/*", "/version", "/livez", "/readyz"]
   verbs: ["get"]
 {{- range $name, $cluster := .Values.clusters }}
@@ -41,14 +44,14 @@ rules:
   verbs: ["patch"]
 - apiGroups: ["snapshot.storage.k8s.io"]
   resources: ["volumesnapshots"]
-  verbs: ["create", "patch", "delete"]
+  verbs: ["get", "create", "patch", "delete"]
 {{- $on := list "true" "yes" "on" "always" }}
 {{- $volumes := kindIs "map" $settings.volumes | ternary $settings.volumes dict }}
 {{- if or (has (lower (toString $volumes.hooks)) $on) (not (include "jangada.isOff" $volumes.databaseCommands)) }}
 # Database commands and hooks run in the Pods.
 - apiGroups: [""]
   resources: ["pods/exec"]
-  verbs: ["create"]
+  verbs: ["get", "create"]
 {{- end }}
 {{- if and (kindIs "map" $settings.drill) (has (lower (toString $settings.drill.workloads)) $on) }}
 # Drills start workloads in temporary namespaces.
@@ -57,7 +60,10 @@ rules:
   verbs: ["create", "patch", "delete"]
 - apiGroups: ["", "networking.k8s.io"]
   resources: ["secrets", "configmaps", "networkpolicies", "pods/exec"]
-  verbs: ["create"]
+  verbs: ["get", "create"]
+- apiGroups: [""]
+  resources: ["pods/log"]
+  verbs: ["get"]
 {{- end }}
 {{- end }}
 {{- end }}
@@ -92,10 +98,10 @@ metadata:
 rules:
 - apiGroups: ["batch"]
   resources: ["jobs"]
-  verbs: ["create", "patch", "delete"]
+  verbs: ["get", "create", "patch", "delete"]
 - apiGroups: [""]
   resources: ["pods/exec"]
-  verbs: ["create"]
+  verbs: ["get", "create"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

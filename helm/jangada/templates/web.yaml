@@ -26,7 +26,7 @@
 {{- $pod := dict
   "root" . "component" "web" "args" (concat $args $web.args) "volumes" $volumes "volumeMounts" $mounts
   "clusters" ($web.openClusters | ternary $names list) "readsLocal" (and $web.openClusters (include "jangada.hasLocal" .))
-  "envSecret" $web.envSecret "stateClaim" $web.stateClaim
+  "envSecret" $web.envSecret "stateClaim" (or $web.stateClaim (include "jangada.ownClaim" (dict "root" . "claim" (printf "%s-web-ui" $prefix))))
   "container" (dict
     "ports" (list (dict "name" "https" "containerPort" 8443))
     "readinessProbe" (dict "httpGet" $health "periodSeconds" 5 "timeoutSeconds" 5)

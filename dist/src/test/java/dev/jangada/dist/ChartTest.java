@@ -131,6 +131,15 @@ final class ChartTest {
         assertThat(secrets(deployedPod("fleet-web"))).containsExactly("users", "tls");
         assertThat(may(jobPod("fleet-home"), "list", "secrets")).isTrue();
         assertThat(may(jobPod("fleet-home"), "create", "secrets")).isFalse();
+        assertThat(cluster.kubectl(
+                                "auth",
+                                "can-i",
+                                "get",
+                                "nodes",
+                                "--subresource=proxy",
+                                "--as=system:serviceaccount:jangada:fleet-reader")
+                        .stdout())
+                .startsWith("no");
         assertThat(may(jobPod("fleet-north"), "list", "secrets")).isFalse();
         assertThat(may(deployedPod("fleet-web"), "list", "secrets")).isFalse();
     }
@@ -197,8 +206,8 @@ final class ChartTest {
                 assertThat(jobs.credentialsFile().isPresent()).isEqualTo(isNorth);
             });
         }
-        for (String resource : List.of("jobs", "pods --subresource=exec")) {
-            String question = "auth can-i create " + resource + " --as=system:serviceaccount:jangada:jobs-reader -n ";
+        for (String request : List.of("create jobs", "create pods --subresource=exec", "get pods --subresource=exec")) {
+            String question = "auth can-i " + request + " --as=system:serviceaccount:jangada:jobs-reader -n ";
             assertThat(cluster.kubectl((question + "kube-system").split(" ")).stdout())
                     .startsWith("yes");
             assertThat(cluster.kubectl((question + "default").split(" ")).stdout())
@@ -300,6 +309,57 @@ final class ChartTest {
             assertThat(jobPod("jangada").at(field))
                     .isEqualTo(jobPod("fleet-home").at(field));
         }
+    }
+
+    private static String stateOf(JsonNode pod) {
+        return pod.at("/volumes/0/persistentVolumeClaim/claimName").asText();
+    }
+
+    @Test
+    void theStateGetsAPvcIfThatCanBeBound() throws IOException {
+        assertThat(helm.withChart(VALUES, "install", "state").orFail())
+                .contains("home lose their state")
+                .doesNotContain("north lose");
+        assertThat(stateOf(jobPod("state-home"))).isEmpty();
+        String classes = "/apis/storage.k8s.io/v1/storageclasses";
+        cluster.api().post(classes, Json.mapper().readTree("""
+                {"metadata": {"name": "disks", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "disks.test"}"""));
+        try {
+            assertThat(helm.withChart(VALUES, "upgrade", "state").orFail()).doesNotContain("lose their state");
+            assertThat(helm.withChart(VALUES + "state: {enabled: false}", "install", "off", "--dry-run=server")
+                            .orFail())
+                    .doesNotContain("kind: PersistentVolumeClaim");
+        } finally {
+            var _ = cluster.kubectl("delete", "storageclass", "disks").orFail();
+        }
+        // The PVCs stay without a default class, and the Job that binds them can change.
+        var _ = helm.withChart(VALUES + "image: {tag: next}", "upgrade", "state")
+                .orFail();
+
+        assertThat(Stream.of(jobPod("state-home"), jobPod("state-north"), deployedPod("state-web"))
+                        .map(ChartTest::stateOf))
+                .containsExactly("state-home-state", "north-state", "state-web-ui");
+        assertThat(cluster.kubectl(
+                                "get",
+                                "pvc",
+                                "-n",
+                                "jangada",
+                                "-l",
+                                "velero.io/exclude-from-backup=true,app.kubernetes.io/instance=state",
+                                "-o",
+                                "name")
+                        .orFail()
+                        .lines())
+                .containsExactly("persistentvolumeclaim/state-home-state", "persistentvolumeclaim/state-web-ui");
+        JsonNode binder = cluster.api()
+                .get("/apis/batch/v1/namespaces/jangada/jobs?labelSelector=app.kubernetes.io/instance%3Dstate")
+                .at("/items/0/spec/template/spec");
+        admit(binder);
+        assertThat(stateOf(binder)).isEqualTo("state-home-state");
+        assertThat(secrets(binder)).isEmpty();
+        assertThat(helm.withChart(VALUES + "state: {storageClass: nfs}", "template", "fleet")
+                        .orFail())
+                .contains("storageClassName: \"nfs\"");
     }
 
     @Test

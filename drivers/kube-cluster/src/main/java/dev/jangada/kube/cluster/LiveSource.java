@@ -208,6 +208,14 @@ public final class LiveSource implements ObjectSource {
         try {
             return one(kind, namespace, name);
         } catch (ApiStatusException e) {
+            // A role cannot allow "get" on all kinds without allowing commands in Pods.
+            if (e.status() == 403 && kind.namespaced() != namespace.isEmpty()) {
+                try {
+                    return getByList(kind, namespace, name);
+                } catch (Problem again) {
+                    e.addSuppressed(again);
+                }
+            }
             Optional<String> stored = e.storedVersion().filter(versions(kind.groupKind())::contains);
             if (stored.isPresent()) {
                 try {

@@ -279,6 +279,20 @@ class LiveSourceTest {
         }
     }
 
+    @Test
+    void whoMayOnlyListGetsSingleObjectsToo() {
+        cluster.kubectl("create", "clusterrole", "lister", "--verb=list", "--resource=services")
+                .orFail();
+        cluster.kubectl("create", "clusterrolebinding", "lia", "--clusterrole=lister", "--user=lia")
+                .orFail();
+        try (LiveSource source = open(cluster.kubeconfig("lia"))) {
+            ResourceKind services = source.kinds().find("svc").getFirst();
+            assertThat(source.get(services, "default", "kubernetes").map(KubeObject::kind))
+                    .contains("Service");
+            assertThat(source.get(services, "kube-system", "kubernetes")).isEmpty();
+        }
+    }
+
     /** As in companies where each team has a namespace. */
     @Test
     void whoHasRightsInANamespaceOnlyIsGivenThatNamespace() {
