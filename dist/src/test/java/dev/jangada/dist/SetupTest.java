@@ -63,7 +63,7 @@ final class SetupTest {
             terminal.answer("Copy, or Enter to skip:", "/srv/copy");
             terminal.answer("Are they the same? [y/N]", "y");
             terminal.answer("Start workloads in drills? [y/N]", "y");
-            terminal.answer("Store images? [y/N]", "n");
+            terminal.answer("Store all images? [y/N]", "n");
             terminal.answer("shown), or Enter to skip:", PackageHost.WEBHOOK_URL);
             terminal.answer("backup now? [y/N]", "y");
 
@@ -89,7 +89,7 @@ final class SetupTest {
             terminal.answer("Cópia, ou Enter para pular:", "/srv/copy");
             terminal.answer("São iguais? [s/N]", "s");
             terminal.answer("nos simulados? [s/N]", "n");
-            terminal.answer("Guardar as imagens? [s/N]", "n");
+            terminal.answer("Guardar todas as imagens? [s/N]", "n");
             terminal.answer("exibida), ou Enter para pular:", PackageHost.WEBHOOK_URL);
             terminal.answer("backup agora? [s/N]", "s");
 

@@ -116,7 +116,7 @@ final class ImagesTest {
     void layersThatNodesLackAreFoundElsewhereOrReported() throws IOException {
         assertThat(user.must("jangada setup --cluster production --no-schedule --yes --kubeconfig %s -r %s"
                         .formatted(lab.cluster().kubeconfig(), folder.resolve("backups"))))
-                .containsPattern("(?s)To\\s+store\\s+the\\s+container\\s+images\\s+too,\\s+about\\s+\\d+");
+                .containsPattern("(?s)To\\s+store\\s+their\\s+container\\s+images\\s+too,\\s+about\\s+\\d+");
         assertThat(user.run("jangada images list").stderr()).contains("has no container images");
         Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^volumes:\\n", "$0  images: true\n"));
         discard("node1", web);

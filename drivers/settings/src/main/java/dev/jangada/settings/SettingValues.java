@@ -210,8 +210,11 @@ final class SettingValues {
                 cadence(VOLUMES_EVERY),
                 span(VOLUMES_TIMEOUT),
                 "jobs".equals(value(VOLUMES_TRANSPORT)) ? Optional.of(volumeJobs()) : Optional.empty(),
-                Optional.of(new VolumeSettings.Images(list(VOLUMES_INCLUDE_IMAGES), list(VOLUMES_EXCLUDE_IMAGES)))
-                        .filter(_ -> Boolean.TRUE.equals(value(VOLUMES_IMAGES))));
+                Optional.of(new VolumeSettings.Images(
+                                !Boolean.TRUE.equals(value(VOLUMES_IMAGES)),
+                                list(VOLUMES_INCLUDE_IMAGES),
+                                list(VOLUMES_EXCLUDE_IMAGES)))
+                        .filter(_ -> !Boolean.FALSE.equals(value(VOLUMES_IMAGES))));
     }
 
     private VolumeJobSettings volumeJobs() {

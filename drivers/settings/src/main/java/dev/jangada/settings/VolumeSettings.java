@@ -50,8 +50,12 @@ public record VolumeSettings(
         Optional<VolumeJobSettings> jobs,
         Optional<Images> images) {
 
-    /** Which container images are stored. */
-    public record Images(List<String> included, List<String> excluded) {}
+    /**
+     * Which container images are stored.
+     *
+     * @param onlyOfCluster whether only those of registries in the cluster are, whatever {@code included} says
+     */
+    public record Images(boolean onlyOfCluster, List<String> included, List<String> excluded) {}
 
     public VolumeSettings {
         includeNamespaces = List.copyOf(includeNamespaces);

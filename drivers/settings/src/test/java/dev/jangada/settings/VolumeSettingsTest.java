@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,9 +53,20 @@ class VolumeSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, true", "{images: auto}, true", "{images: true}, false", "{images: false},"})
+    void theImagesOfTheClustersOwnRegistriesAreStoredByDefault(String section, @Nullable Boolean onlyOfCluster)
+            throws IOException {
+        assertThat(read("volumes: " + section).settings().volumes().images().map(VolumeSettings.Images::onlyOfCluster))
+                .isEqualTo(Optional.ofNullable(onlyOfCluster));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"cluster:", "volumes: false"})
     void volumesAreDisabledOtherwise(String text) throws IOException {
-        assertThat(read(text).settings()).isEqualTo(Settings.DEFAULT);
+        VolumeSettings volumes = read(text).settings().volumes();
+
+        assertThat(volumes.enabled()).isFalse();
+        assertThat(volumes.isUndecided()).isEqualTo(!text.startsWith("volumes"));
         assertThat(Settings.DEFAULT.volumes().enabled()).isFalse();
     }
 

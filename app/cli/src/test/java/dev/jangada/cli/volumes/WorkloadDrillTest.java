@@ -123,6 +123,8 @@ final class WorkloadDrillTest {
                 "--notify-url-file=" + receiver.writeUrl(folder.resolve("url")),
                 "--no-schedule",
                 "--yes");
+        // The faults include an image that is neither in its registry nor in a backup.
+        Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^volumes:\\n", "$0  images: false\n"));
     }
 
     @AfterAll
@@ -352,7 +354,7 @@ final class WorkloadDrillTest {
         String before = Files.readString(settings);
         Files.writeString(
                 settings,
-                before.replaceFirst("(?m)^volumes:\\n", "$0  images: true\n  includeImages: [localhost:5000/files]\n"));
+                before.replace("  images: false\n", "  images: true\n  includeImages: [localhost:5000/files]\n"));
         assertThat(run("backup", "create").out()).contains("Stored 1 of 1 image");
         run("backup", "drill", "--workloads=faults/gone.pod");
         assertThat(outcomes(lastDrill()).get("faults/gone.pod"))

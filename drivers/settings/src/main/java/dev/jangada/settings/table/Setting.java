@@ -103,7 +103,7 @@ public enum Setting implements Message {
     VOLUMES_DATABASE_COMMANDS("volumes.databaseCommands", ValueType.SWITCH, "false", "always"),
     VOLUMES_HOOKS("volumes.hooks", ValueType.SWITCH, "true", "never"),
     VOLUMES_SNAPSHOTS("volumes.snapshots", ValueType.AUTO_SWITCH, "false", "auto"),
-    VOLUMES_IMAGES("volumes.images", ValueType.SWITCH, "true", "never"),
+    VOLUMES_IMAGES("volumes.images", ValueType.SWITCH_OR_AUTO, "true", "auto"),
     VOLUMES_INCLUDE_IMAGES("volumes.includeImages", ValueType.TEXTS, "['registry.example.org/*']"),
     VOLUMES_EXCLUDE_IMAGES("volumes.excludeImages", ValueType.TEXTS, "['nvcr.io/*']"),
     VOLUMES_BANDWIDTH("volumes.bandwidth", ValueType.RATE, "50MB"),

@@ -139,6 +139,8 @@ public final class ValueParser {
                         case LABEL_SELECTOR -> LabelSelector.of(text);
                         case FIELD_SELECTOR -> FieldSelector.of(text);
                         case SWITCH -> OnOff.parse(text).orElseThrow();
+                        case SWITCH_OR_AUTO ->
+                            text.equals("auto") ? text : OnOff.parse(text).orElseThrow();
                         case AUTO_SWITCH -> OnOff.parse(text).orElse(true) ? "auto" : "never";
                         case TEXTS, PVC_NAMES, PATH_PATTERNS -> UserText.trimmed(text);
                         case RATE -> ByteRate.parse(text);
@@ -262,6 +264,7 @@ public final class ValueParser {
         return EnumSet.of(
                                 ValueType.SWITCH,
                                 ValueType.AUTO_SWITCH,
+                                ValueType.SWITCH_OR_AUTO,
                                 ValueType.ALL_OR_ANNOTATED,
                                 ValueType.SSH_OR_JOBS,
                                 ValueType.MEMORY,

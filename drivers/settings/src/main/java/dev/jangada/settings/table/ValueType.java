@@ -67,6 +67,8 @@ public enum ValueType {
     SWITCH("`true`, `false`", Patterns.ON_OFF),
     /** On where that is possible, or off. */
     AUTO_SWITCH("`true`, `false`", "auto|" + Patterns.ON_OFF),
+    /** On, off, or as Jangada finds necessary. */
+    SWITCH_OR_AUTO("`true`, `false`, `auto`", "auto|" + Patterns.ON_OFF),
     ALL_OR_ANNOTATED("`all`, `annotated`", "all|annotated"),
     SSH_OR_JOBS("`ssh`, `jobs`", "ssh|jobs"),
     /** A memory limit as Kubernetes writes it, from 300Mi. */
@@ -130,7 +132,7 @@ public enum ValueType {
 
     /** Whether the value can be a boolean of YAML. */
     boolean mayBeBoolean() {
-        return isSwitch() || this == CADENCE;
+        return isSwitch() || this == SWITCH_OR_AUTO || this == CADENCE;
     }
 
     /** Whether the value is a whole number. */

@@ -103,7 +103,7 @@ public final class SchemaWriter {
                 }
                 property.putArray("anyOf").add(text(shape.form())).add(several);
             }
-            case SWITCH, AUTO_SWITCH, CADENCE -> {
+            case SWITCH, AUTO_SWITCH, SWITCH_OR_AUTO, CADENCE -> {
                 property.setAll(text(shape.form()));
                 property.putArray("type").add("boolean").add("string");
             }

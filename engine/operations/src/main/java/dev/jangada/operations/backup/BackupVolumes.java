@@ -13,6 +13,7 @@ import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.jobs.JobNodes;
@@ -26,6 +27,7 @@ import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.backup.UnprotectedDatabases;
 import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.backup.VolumeListener;
+import dev.jangada.volumes.images.ClusterRegistries;
 import dev.jangada.volumes.images.ImageCapture;
 import dev.jangada.volumes.images.ImageFilter;
 import dev.jangada.volumes.mount.MountMessage;
@@ -49,6 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Backs up the data in a cluster's PVCs, after a backup of etcd and the objects is stored. */
 public final class BackupVolumes {
@@ -236,14 +239,35 @@ public final class BackupVolumes {
 
     /** A backup of some namespaces has the images of the one before it. */
     private Optional<ImageCapture.Request> images(Repository repository, Backup backup) {
+        Supplier<ObjectSource> objects = () -> new Backups(repository).open(backup);
         return settings.images()
                 .filter(_ -> backup.holds() != Backup.Holds.PART)
-                .map(images -> new ImageCapture.Request(
-                        () -> new Backups(repository).open(backup),
+                .flatMap(images -> images.onlyOfCluster()
+                        ? ofCluster(objects, images.excluded())
+                        : Optional.of(ImageFilter.of(images.included(), images.excluded())))
+                .map(filter -> new ImageCapture.Request(
+                        objects,
                         settings.jobs().stream()
                                 .map(_ -> JobNodes.image(cluster))
                                 .toList(),
-                        ImageFilter.of(images.included(), images.excluded())));
+                        filter));
+    }
+
+    /** Empty if no image comes from a registry in the cluster. */
+    private Optional<ImageFilter> ofCluster(Supplier<ObjectSource> objects, List<String> excluded) {
+        try (ObjectSource source = objects.get()) {
+            List<String> names = ClusterRegistries.images(source).stream()
+                    .filter(ImageFilter.of(List.of(), excluded))
+                    .toList();
+            return Optional.of(ImageFilter.of(names, List.of())).filter(_ -> !names.isEmpty());
+        } catch (Problem problem) {
+            if (problem.exitCode() != ExitCode.CORRUPT) {
+                throw problem;
+            }
+            // Damaged objects must not cost the volumes their backup.
+            cluster.notices().warn(problem);
+            return Optional.empty();
+        }
     }
 
     private <T> T connected(

@@ -76,7 +76,11 @@ record Withdrawals(Cluster cluster, ClusterStatus status) {
             case SCHEDULED ->
                 when(
                         is(subject, FindingType.IMAGE_GAPS)
-                                && cluster.settings().volumes().images().isEmpty(),
+                                && cluster.settings()
+                                        .volumes()
+                                        .images()
+                                        .filter(images -> !images.onlyOfCluster() || hasImages())
+                                        .isEmpty(),
                         NotifierMessage.IMAGES_OFF);
             case MANUAL ->
                 when(
@@ -85,6 +89,13 @@ record Withdrawals(Cluster cluster, ClusterStatus status) {
             case ACCEPTED -> when(true, NotifierMessage.VOLUME_FAILURE_ACCEPTED);
             case OFF -> when(true, NotifierMessage.VOLUMES_OFF);
         };
+    }
+
+    private boolean hasImages() {
+        return status.backups()
+                .flatMap(BackupStatus::volumes)
+                .flatMap(VolumeStatus::images)
+                .isPresent();
     }
 
     private Optional<LocalizedMessage> copies(String subject, Check.Finding problem) {

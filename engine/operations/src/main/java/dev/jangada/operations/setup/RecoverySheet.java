@@ -140,7 +140,9 @@ record RecoverySheet(
             prose(page, "- ", SetupMessage.SHEET_KEEP_IMAGE, JobNodes.image(cluster));
         }
         if (!registries.isEmpty()
-                && !settings.volumes().images().equals(Optional.of(new VolumeSettings.Images(List.of(), List.of())))) {
+                && !settings.volumes()
+                        .images()
+                        .equals(Optional.of(new VolumeSettings.Images(false, List.of(), List.of())))) {
             prose(page, "- ", SetupMessage.SHEET_KEEP_REGISTRY, String.join(", ", registries));
         }
         for (Place place : places) {

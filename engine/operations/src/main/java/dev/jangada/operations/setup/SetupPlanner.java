@@ -429,7 +429,7 @@ public final class SetupPlanner {
         }
     }
 
-    /** Images can need more space than all other data, so only an answer switches them on. */
+    /** Images can need more space than all other data, so only an answer switches on those of other registries. */
     private void planImages(SetupVolumes volumes, ClusterNodes nodes) {
         if (volumes.survey().isPresent() && nodes.imageBytes().isPresent() && isOpen(Setting.VOLUMES_IMAGES)) {
             long bytes = nodes.imageBytes().getAsLong();
@@ -484,8 +484,8 @@ public final class SetupPlanner {
                 answer -> all.withObjectProperty(Setting.DRILL.key()).put(Setting.DRILL_WORKLOADS.word(), answer));
         storesImages
                 .filter(_ -> all.has(Setting.VOLUMES.key()))
-                .ifPresent(answer ->
-                        all.withObjectProperty(Setting.VOLUMES.key()).put(Setting.VOLUMES_IMAGES.word(), answer));
+                .ifPresent(answer -> all.withObjectProperty(Setting.VOLUMES.key())
+                        .set(Setting.VOLUMES_IMAGES.word(), answer ? all.booleanNode(true) : all.textNode("auto")));
         ObjectNode ordered = all.objectNode();
         Stream.of(Setting.values()).map(Setting::key).filter(all::has).forEach(key -> ordered.set(key, all.get(key)));
         return SettingsAdditions.to(target.file(), ordered, locale);
