@@ -86,9 +86,10 @@ public final class RestoreJobs {
     /**
      * Begins to plan a restore. Nothing is changed.
      *
+     * @param deselected the objects that the user has taken out of an earlier plan
      * @return its name
      */
-    public String plan(RestoreChoice choice) {
+    public String plan(RestoreChoice choice, Set<ObjectKey> deselected) {
         RestoreFolder folder = restores.create();
         start(folder, true, job -> {
             try (RestoreDraft draft = RestoreDraft.open(
@@ -97,6 +98,15 @@ public final class RestoreJobs {
                 var _ = RestoreTransform.check(options, draft.source());
                 draft.includeVolumeData(data.cluster());
                 draft.plan(folder, options, job, false).close();
+            }
+            if (!deselected.isEmpty()) {
+                try {
+                    writeWithout(Plan.open(folder.plan()), deselected, folder);
+                } catch (RuntimeException e) {
+                    // The plan has more than the user wants.
+                    discardUnconfirmed(folder);
+                    throw e;
+                }
             }
         });
         return folder.id();
@@ -203,15 +213,19 @@ public final class RestoreJobs {
     /**
      * Takes objects out of a plan that was not confirmed yet. The plan gets another name, so that what is confirmed is what was read.
      *
-     * @param entries the numbers of the entries that are taken out
+     * @param objects those that are taken out
      * @param isReplaced whether the old plan is deleted; who may not confirm it must not take it away from those who may
      * @return the name of the new plan
      * @throws Problem if there is no such plan any more
      */
-    public synchronized String reduce(String id, Set<Integer> entries, boolean isReplaced) {
+    public synchronized String reduce(String id, Set<ObjectKey> objects, boolean isReplaced) {
         RestoreFolder old = requirePlanned(id);
         RestoreFolder folder = restores.create();
-        var _ = ReducedPlan.write(Plan.open(old.plan()), entries, folder);
+        try {
+            writeWithout(Plan.open(old.plan()), objects, folder);
+        } finally {
+            removeEmpty(folder);
+        }
         if (isReplaced) {
             var _ = restores.discard(old);
         }
@@ -219,6 +233,23 @@ public final class RestoreJobs {
         planned.end(null);
         remember(folder.id(), planned);
         return folder.id();
+    }
+
+    private void writeWithout(Plan plan, Set<ObjectKey> objects, RestoreFolder folder) {
+        var _ = ReducedPlan.without(
+                plan,
+                objects,
+                () -> data.sources().open(SourceName.parse(plan.header().source())),
+                folder);
+    }
+
+    /**
+     * A plan that was not confirmed yet.
+     *
+     * @throws Problem if there is no such plan any more
+     */
+    public Plan unconfirmed(String id) {
+        return Plan.open(requirePlanned(id).plan());
     }
 
     /**

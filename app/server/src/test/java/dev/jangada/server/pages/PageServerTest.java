@@ -400,7 +400,7 @@ class PageServerTest {
             var jobs = new RestoreJobs(data, runner, new AuditLog(folder.resolve("audit"), Clock.systemUTC()));
             var made = new ArrayList<String>();
             for (int i = 0; i < 102; i++) {
-                made.add(jobs.reduce(ofCommand.id(), Set.of(0), false));
+                made.add(jobs.reduce(ofCommand.id(), Set.of(), false));
             }
             assertThat(restores.list())
                     .extracting(RestoreFolder::id)

@@ -147,6 +147,56 @@ class RestoreInBrowserTest {
                 tab, tab.run("location.origin + location.pathname").asText() + "?", name);
     }
 
+    /** Backs up an application, and plans its copy with new volumes. */
+    private void planCopy(String namespace) throws IOException {
+        install(namespace);
+        tab.open(server.address() + "/backups/create?lang=en");
+        click("Back up production now");
+        tab.await("was created");
+        tab.open(server.address() + "/restore?new-volumes=1&namespace=" + namespace + "&into=copy-of-" + namespace);
+        tab.awaitFinished();
+        click("Create plan");
+    }
+
+    private void deselect(String object) {
+        tab.run("[...document.querySelectorAll('label')].find(label => label.innerText.endsWith('%s')).click()"
+                .formatted(object));
+    }
+
+    @Test
+    void deselectedObjectsStayOutAndNoStatefulSetStartsWithoutItsPvc() throws IOException {
+        planCopy("ledger-part");
+        deselect("/banner");
+        click("Update the plan");
+        assertThat(tab.text())
+                .contains("1 is deselected", "jangada restore resume")
+                .doesNotContain("restore plan");
+
+        deselect("/data-db-0");
+        click("Continue to confirm");
+        String reason = "without its data, because the PVC copy-of-ledger-part/data-db-0 was excluded";
+        assertThat(tab.text()).contains("2 are deselected", "1 cannot be restored", reason);
+        look("plan-deselected");
+        click("Continue to confirm");
+        tab.click("In production: create 1");
+
+        tab.await("1 object completed, 1 failed");
+        assertThat(tab.text()).contains(reason);
+        assertThat(cluster.kubectl("get", "-n", "copy-of-ledger-part", "sts,pvc,cm", "-o", "name")
+                        .orFail())
+                .doesNotContain("db", "banner");
+    }
+
+    @Test
+    void deselectedObjectsStayOutOfAPlanWithStoppedWorkloads() throws IOException {
+        planCopy("ledger-again");
+        deselect("/banner");
+        click("Plan again with workloads stopped");
+
+        assertThat(tab.heading()).isEqualTo("Plan: create 3");
+        assertThat(tab.text()).contains("1 is deselected").doesNotContain("Plan again with workloads stopped");
+    }
+
     @Test
     void aVolumeRestoreThatEndsEarlyNamesItsStoppedWorkloadsAndCanBeUndone() throws IOException {
         install("ledger-down");

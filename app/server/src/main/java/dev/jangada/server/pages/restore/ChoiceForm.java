@@ -1,11 +1,7 @@
 package dev.jangada.server.pages.restore;
 
-import static dev.jangada.server.frame.Forms.*;
-import static dev.jangada.server.html.Html.*;
-
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.html.Address;
-import dev.jangada.server.html.Html;
 import dev.jangada.server.http.Form;
 import dev.jangada.server.jobs.RestoreChoice;
 import java.util.LinkedHashMap;
@@ -93,14 +89,5 @@ final class ChoiceForm {
             address = address.with(field.getKey(), field.getValue());
         }
         return address;
-    }
-
-    /** A button that plans a choice at once. */
-    static Html planButton(PageContext context, RestoreChoice choice, String button, Object label) {
-        return buttonForm(
-                context,
-                RestoreAddress.choose(),
-                each(fields(choice).entrySet(), field -> hidden(field.getKey(), field.getValue())),
-                tag(button, label));
     }
 }

@@ -459,7 +459,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
     FormAnswer answer(PageContext context, Form form) {
         RestoreChoice choice = ChoiceForm.read(form);
         return isBackup(choice.from()) && choice.isNarrow() && choice.hasValidTarget()
-                ? new FormAnswer.GoTo(RestoreAddress.of(jobs.plan(choice)))
+                ? new FormAnswer.GoTo(RestoreAddress.of(jobs.plan(choice, Set.of())))
                 : new FormAnswer.Show(page(context, choice, true));
     }
 }

@@ -11,10 +11,12 @@ import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.PlannedChange;
 import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.ReducedPlan;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.RestoreArguments;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
@@ -31,9 +33,10 @@ import dev.jangada.server.jobs.RestoreJobs;
 import dev.jangada.server.jobs.RestoreStage;
 import dev.jangada.server.pages.objects.ChangedValue;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +47,8 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
     private static final String SHOWN = "shown";
     private static final String ENTRY = "entry.";
     private static final String NEXT = "next";
+    private static final String REVERT = "revert";
+    private static final String STOPPED = "stopped";
     private static final int MAX_CHANGES = 3;
 
     /** Up to this many objects of one action are listed; more are folded by kind. */
@@ -55,6 +60,7 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
         PlanContents contents = PlanContents.of(plan);
         boolean hasEffect = jobs.hasEffect(plan);
         boolean isReady = hasEffect && header.obstacles().isEmpty();
+        List<ObjectKey> deselected = ReducedPlan.deselected(plan);
         boolean isVolume = header.overwritesData();
         boolean canDeselect = isReady && header.writes() > 0 && !isVolume;
         Html title = hasEffect
@@ -75,17 +81,23 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
                 ConsequenceList.beforeRestore(format, header, contents.consequences()),
                 grants(format, contents),
                 notes(format, header),
-                alternatives(context, header, contents),
                 form(
                         context,
                         RestoreAddress.of(stage.id(), RestoreAddress.SELECT),
                         hidden(SHOWN, shown(contents)),
+                        alternatives(header, contents),
                         when(canDeselect, p(RestorePageMessage.UNTICK)),
                         actionSheet(format, header, contents, Action.DELETE, RestorePageMessage.ARE_DELETED),
                         actionSheet(format, header, contents, Action.CHANGE, RestorePageMessage.ARE_CHANGED),
                         actionSheet(format, header, contents, Action.CREATE, RestorePageMessage.ARE_CREATED),
                         actionSheet(format, header, contents, Action.CANNOT, RestorePageMessage.CANNOT_BE),
                         left(format, contents, header.writes() == 0),
+                        when(
+                                !deselected.isEmpty(),
+                                details(
+                                        false,
+                                        text(RestorePageMessage.DESELECTED, deselected.size()),
+                                        bullets(deselected, PlanLabels::object))),
                         tag(
                                 "div.actions",
                                 isReady
@@ -102,28 +114,31 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
                                                 .map(ChoiceForm::address)
                                                 .orElse(isVolume ? Section.VOLUMES.address() : RestoreAddress.choose()),
                                         RestorePageMessage.CHOOSE_AGAIN))),
-                PlanLabels.isFollowUp(header) || isVolume ? Html.NONE : command(line(header)));
+                PlanLabels.isFollowUp(header) || isVolume
+                        ? Html.NONE
+                        : command(deselected.isEmpty() ? line(header) : lineOfStored(stage)));
     }
 
-    /** Buttons that plan the same objects in another way. */
-    private static Html alternatives(PageContext context, PlanHeader header, PlanContents contents) {
+    /** Buttons that plan the same objects in another way. They are part of the form, so that what is deselected stays so. */
+    private static Html alternatives(PlanHeader header, PlanContents contents) {
         RestoreChoice choice = RestoreChoice.of(header).orElse(null);
         if (choice == null) {
             return Html.NONE;
         }
         boolean isEmpty = header.writes() == 0;
-        Html revert = ChoiceForm.planButton(
-                context,
-                choice.with(RestoreChoice.Extent.REVERT, choice.isStopped()),
-                isEmpty ? "button.main" : "button",
-                text(
-                        isEmpty ? RestorePageMessage.PLAN_REVERT : RestorePageMessage.PLAN_REVERT_TOO,
-                        contents.leftAlone()));
-        Html stopped = ChoiceForm.planButton(
-                context, choice.with(choice.extent(), true), "button", RestorePageMessage.PLAN_STOPPED);
-        return Html.all(
-                when(contents.leftAlone() > 0 && choice.extent() == RestoreChoice.Extent.CREATE, revert),
-                when(contents.consequences().startsWorkloads() && !choice.isStopped(), stopped));
+        var buttons = new ArrayList<Html>();
+        if (contents.leftAlone() > 0 && choice.extent() == RestoreChoice.Extent.CREATE) {
+            buttons.add(next(
+                    isEmpty ? "button.main" : "button",
+                    REVERT,
+                    text(
+                            isEmpty ? RestorePageMessage.PLAN_REVERT : RestorePageMessage.PLAN_REVERT_TOO,
+                            contents.leftAlone())));
+        }
+        if (contents.consequences().startsWorkloads() && !choice.isStopped()) {
+            buttons.add(next("button", STOPPED, RestorePageMessage.PLAN_STOPPED));
+        }
+        return when(!buttons.isEmpty(), tag("div.actions", buttons));
     }
 
     /** The notes of the plan, without those that the heading already says or that only concern options of the command. */
@@ -147,7 +162,7 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
                         : RestorePageMessage.NOTHING_POSSIBLE);
     }
 
-    private static Html next(String button, String value, RestorePageMessage label) {
+    private static Html next(String button, String value, Object label) {
         return tag(button, attr("name", NEXT), attr("value", value), label);
     }
 
@@ -155,6 +170,11 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
         var line = new ArrayList<>(List.of("restore", "plan", "--from", header.source()));
         line.addAll(RestoreArguments.of(header.options()));
         return data.commandLine(line.toArray(String[]::new));
+    }
+
+    /** No option leaves out single objects, so this command shows the stored plan and asks. */
+    private String lineOfStored(RestoreStage stage) {
+        return data.commandLine("restore", "resume", stage.id());
     }
 
     private static Html obstacles(LocaleFormat format, PlanHeader header) {
@@ -300,14 +320,38 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
 
     /** Takes out of the plan what was unticked, and returns the next page. */
     Address select(String id, Form form, boolean mayRestore) {
-        Set<Integer> unticked = Stream.of(form.field(SHOWN).split(" "))
+        Set<Integer> numbers = Stream.of(form.field(SHOWN).split(" "))
                 .filter(number ->
                         number.matches("\\d{1,9}") && form.field(ENTRY + number).isEmpty())
                 .map(Integer::valueOf)
                 .collect(Collectors.toSet());
+        Plan plan = jobs.unconfirmed(id);
+        var unticked = new HashSet<ObjectKey>();
+        plan.entries((entry, number) -> {
+            if (numbers.contains(number)) {
+                unticked.add(entry.target());
+            }
+        });
+        String button = form.field(NEXT);
+        Optional<RestoreChoice> other = RestoreChoice.of(plan.header()).flatMap(choice -> alternative(choice, button));
+        if (other.isPresent()) {
+            unticked.addAll(ReducedPlan.deselected(plan));
+            return RestoreAddress.of(jobs.plan(other.get(), unticked));
+        }
         String next = unticked.isEmpty() ? id : jobs.reduce(id, unticked, mayRestore);
-        return form.field(NEXT).toLowerCase(Locale.ROOT).equals(RestoreAddress.CONFIRM)
+        // The user must see what else is left out as a result.
+        boolean isAsRead = jobs.unconfirmed(next).header().count(Action.CANNOT)
+                == plan.header().count(Action.CANNOT);
+        return button.equals(RestoreAddress.CONFIRM) && isAsRead
                 ? RestoreAddress.of(next, RestoreAddress.CONFIRM)
                 : RestoreAddress.of(next);
+    }
+
+    private static Optional<RestoreChoice> alternative(RestoreChoice choice, String button) {
+        return switch (button) {
+            case REVERT -> Optional.of(choice.with(RestoreChoice.Extent.REVERT, choice.isStopped()));
+            case STOPPED -> Optional.of(choice.with(choice.extent(), true));
+            default -> Optional.empty();
+        };
     }
 }

@@ -76,6 +76,7 @@ enum RestorePageMessage implements Message {
     CANNOT_BE,
     AND_MORE,
     LEFT_ALONE,
+    DESELECTED,
     CONTINUE,
     UPDATE_PLAN,
     CONFIRM_TITLE,

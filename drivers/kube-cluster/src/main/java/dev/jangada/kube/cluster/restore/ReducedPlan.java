@@ -1,19 +1,83 @@
 package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.files.journal.JournalFolder;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.data.MissingPvcs;
+import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Takes objects out of a plan: in the copy they stay as they are, and say why. */
 public final class ReducedPlan {
 
+    private static final GroupKind STATEFUL_SET = new GroupKind("apps", "StatefulSet");
+
     private ReducedPlan() {}
+
+    /** The objects that were taken out of a plan. */
+    public static List<ObjectKey> deselected(Plan plan) {
+        var objects = new ArrayList<ObjectKey>();
+        plan.entries((entry, _) -> {
+            if (entry.hasReason(RestoreMessage.DESELECTED)) {
+                objects.add(entry.target());
+            }
+        });
+        return objects;
+    }
+
+    /**
+     * Writes a copy of a plan without some objects. A StatefulSet that would create one of these PVCs again, empty, is not restored either,
+     * unless the user insists.
+     *
+     * @param objects by their keys in the target
+     * @param source opens the source of the plan; only called if a PVC is taken out
+     * @param folder the folder of the restore that gets the copy; it may be that of the plan
+     * @throws dev.jangada.problem.Problem if the plan is damaged, the source cannot be read, or the copy cannot be written
+     */
+    public static Plan without(Plan plan, Set<ObjectKey> objects, Supplier<ObjectSource> source, RestoreFolder folder) {
+        var entries = new HashSet<Integer>();
+        var pvcs = new HashSet<ObjectKey>();
+        var statefulSets = new ArrayList<PlanEntry>();
+        plan.entries((entry, number) -> {
+            if (objects.contains(entry.target())) {
+                entries.add(number);
+                if (entry.action() == Action.CREATE && entry.kind().groupKind().equals(RestoredKinds.PVC)) {
+                    pvcs.add(entry.target());
+                }
+            } else if (entry.kind().groupKind().equals(STATEFUL_SET)
+                    && (entry.action() == Action.CREATE || entry.action() == Action.CHANGE)) {
+                statefulSets.add(entry);
+            }
+        });
+        var withoutData = new HashMap<ObjectKey, Reason>();
+        if (!pvcs.isEmpty() && !plan.header().options().has(RestoreFlag.FORCE)) {
+            try (ObjectSource open = source.get()) {
+                statefulSets.forEach(entry -> open.get(
+                                entry.kind(),
+                                entry.source().namespace(),
+                                entry.source().name())
+                        .flatMap(set -> pvcs.stream()
+                                .filter(pvc -> pvc.namespace().equals(entry.namespace())
+                                        && MissingPvcs.belongsToReplica(set.tree(), pvc.name()))
+                                .min(Comparator.naturalOrder()))
+                        .ifPresent(pvc ->
+                                withoutData.put(entry.target(), Reason.of(RestoreMessage.PVC_DESELECTED, pvc.path()))));
+            }
+        }
+        return keep(write(plan, entries, folder), withoutData, folder);
+    }
 
     /**
      * Writes a copy of a plan.
@@ -26,13 +90,14 @@ public final class ReducedPlan {
         Set<ObjectKey> containers = keptContainers(plan, entries);
         return copy(plan, folder, (entry, number) -> {
             boolean staysFilled = entry.action() == Action.DELETE && containers.contains(entry.target());
-            return (entries.contains(number) && entry.action().writes()) || staysFilled
+            boolean hasEffect = entry.action().writes() || entry.has(ConsequenceType.CREATED_AT_START);
+            return (entries.contains(number) && hasEffect) || staysFilled
                     ? takenOut(entry, Action.SKIP, Reason.of(RestoreMessage.DESELECTED))
                     : entry;
         });
     }
 
-    /** Rewrites the plan of a folder, so that some objects cannot be deleted, each for a reason. */
+    /** Rewrites the plan of a folder, so that some objects cannot be written or deleted, each for a reason. */
     public static Plan keep(Plan plan, Map<ObjectKey, Reason> kept, RestoreFolder folder) {
         return kept.isEmpty()
                 ? plan

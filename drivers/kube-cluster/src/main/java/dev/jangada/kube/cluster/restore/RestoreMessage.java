@@ -23,6 +23,7 @@ public enum RestoreMessage implements Message, Coded {
     FIELD_MANAGERS_UNKNOWN("field-managers-unknown"),
     WITHOUT_NAMESPACE("without-namespace"),
     DESELECTED("deselected"),
+    PVC_DESELECTED("pvc-deselected"),
     NOT_SERVED("not-served"),
     VERSION_NOT_SERVED("version-not-served"),
     BEING_DELETED("being-deleted"),

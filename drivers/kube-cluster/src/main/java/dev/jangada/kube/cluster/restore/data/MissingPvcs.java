@@ -62,7 +62,8 @@ public final class MissingPvcs {
                 .map(pvc -> Reason.of(RestoreMessage.CREATES_EMPTY_PVC, pvc.path()));
     }
 
-    private static boolean belongsToReplica(JsonNode set, String pvc) {
+    /** Whether a StatefulSet creates a PVC of this name for one of its replicas. */
+    public static boolean belongsToReplica(JsonNode set, String pvc) {
         long first = set.at("/spec/ordinals/start").asLong(0);
         long end = first + set.at("/spec/replicas").asLong(1);
         return PodTemplates.ordinal(set, pvc)
