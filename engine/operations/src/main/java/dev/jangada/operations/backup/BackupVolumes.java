@@ -28,6 +28,7 @@ import dev.jangada.volumes.backup.UnprotectedDatabases;
 import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.backup.VolumeListener;
 import dev.jangada.volumes.images.ClusterRegistries;
+import dev.jangada.volumes.backup.VolumeRemarks;
 import dev.jangada.volumes.images.ImageCapture;
 import dev.jangada.volumes.images.ImageFilter;
 import dev.jangada.volumes.mount.MountMessage;
@@ -207,14 +208,15 @@ public final class BackupVolumes {
         }
     }
 
-    /** Why the run of a backup is partial although it has stored a volume; empty if its databases are as protected as the settings ask. */
+    /** Why the run of a backup is partial although it has stored a volume; empty if its databases are as protected as the settings ask, and no warning needs action. */
     public Optional<Problem> unprotected(Backup backup, VolumeRun run) {
         return new UnprotectedDatabases(settings.maxPause().isPresent(), settings.databaseCommands())
                 .in(
                         run,
                         cluster.hints()
                                 .command(
-                                        "jangada", "backup", "show", backup.id().brief()));
+                                        "jangada", "backup", "show", backup.id().brief()))
+                .or(() -> VolumeRemarks.unresolved(run));
     }
 
     /** A volume backup also serves later backups that lack the volume, so that of another cluster would be restored into this one. */

@@ -13,7 +13,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import dev.jangada.settings.Settings;
-import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
@@ -255,7 +255,7 @@ public record VolumeInventory(
     /** The causes, and then the advice, whose further lines are meant to be copied. */
     private static Optional<Remark> joined(List<Remark> warnings) {
         return warnings.stream()
-                .sorted(Comparator.comparing(DatabaseMessage::isAboutLiveDatabase))
+                .sorted(Comparator.comparing(DatabaseWarning::isAboutLiveDatabase))
                 .reduce((one, next) -> new Remark(
                         next.code(), one.english() + " " + next.english(), one.portuguese() + " " + next.portuguese()));
     }

@@ -12,6 +12,7 @@ import dev.jangada.settings.VolumeJobSettings;
 import dev.jangada.volumes.jobs.DirectAccess;
 import dev.jangada.volumes.jobs.JobMessage;
 import dev.jangada.volumes.jobs.JobOptions;
+import dev.jangada.volumes.jobs.JobWarning;
 import dev.jangada.volumes.jobs.NodeJobs;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -93,7 +94,7 @@ public final class JobNodes {
             if (Interruption.caused(problem)) {
                 throw problem;
             }
-            fallback.accept(new Problem(problem, ExitCode.DONE, JobMessage.JOBS_WITHOUT_ACCESS, problem));
+            fallback.accept(new Problem(problem, ExitCode.DONE, JobWarning.JOBS_WITHOUT_ACCESS, problem));
             return Optional.empty();
         }
     }

@@ -14,8 +14,8 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.backup.DumpCopy;
-import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.mount.Pods;
@@ -180,8 +180,8 @@ public final class LoadDump implements AutoCloseable {
                             () -> server.dump(PodExec.of(target), container));
             // One that cannot be loaded is no way back.
             if (saved.stored().warnings().stream()
-                    .anyMatch(warning -> warning.code().equals(DatabaseMessage.DUMP_ROW_TOO_LARGE.code()))) {
-                throw new Problem(ExitCode.REFUSED, DatabaseMessage.DUMP_ROW_TOO_LARGE, container.podName());
+                    .anyMatch(warning -> warning.code().equals(DatabaseWarning.DUMP_ROW_TOO_LARGE.code()))) {
+                throw new Problem(ExitCode.REFUSED, DatabaseWarning.DUMP_ROW_TOO_LARGE, container.podName());
             }
         } catch (Problem problem) {
             throw Interruption.caused(problem)

@@ -20,7 +20,7 @@ import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
@@ -177,7 +177,7 @@ public final class ApplyRestore {
         if (backup.isEmpty()) {
             cluster.notices()
                     .warn(
-                            VolumeRestoreMessage.NO_BACKUP_FOR_RECORD,
+                            VolumeRestoreWarning.NO_BACKUP_FOR_RECORD,
                             volume.origin().cluster());
         }
         return backup.map(found -> new ClusterStateSource.Origin(repository, found));

@@ -18,6 +18,7 @@ import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.restore.DatabasePaths;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
@@ -157,7 +158,7 @@ public record RestoreVolume(
                 .filter(product -> !paths.isEmpty() && !product.equals(DatabaseKind.SQLITE.title()))
                 .ifPresent(product -> warn.accept(new Problem(
                         ExitCode.DONE,
-                        VolumeRestoreMessage.PART_OF_DATABASE,
+                        VolumeRestoreWarning.PART_OF_DATABASE,
                         backup.name().toString(),
                         product)));
         return backup;

@@ -17,10 +17,10 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.exec.RestoreHooks;
 import dev.jangada.volumes.maintenance.MissingVolumes;
-import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
@@ -131,8 +131,8 @@ final class SourceData implements VolumeBackups {
                     .filter(backup -> backup.warnings() > 0)
                     .ifPresent(backup -> volumes.store().record(backup).warnings().stream()
                             // The plan says that itself, and advice on backups does not help now.
-                            .filter(warning -> !DatabaseMessage.isAboutLiveDatabase(warning)
-                                    && !warning.code().equals(PauseMessage.NOT_PAUSED.code()))
+                            .filter(warning -> !DatabaseWarning.isAboutLiveDatabase(warning)
+                                    && !warning.code().equals(PauseWarning.NOT_PAUSED.code()))
                             .forEach(warning -> notes.add(Reason.quoting(
                                     RestoreMessage.DATA_WARNING,
                                     locale -> List.of(

@@ -6,8 +6,8 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.backup.VolumeBackupRun;
-import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.exec.BackupHooks;
+import dev.jangada.volumes.exec.HookWarning;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class PendingHooks {
                 });
             }
         } catch (Problem problem) {
-            warnings.accept(new Problem(problem, ExitCode.DONE, AnnotationMessage.HOOKS_STILL_PENDING, problem));
+            warnings.accept(new Problem(problem, ExitCode.DONE, HookWarning.HOOKS_STILL_PENDING, problem));
         }
     }
 

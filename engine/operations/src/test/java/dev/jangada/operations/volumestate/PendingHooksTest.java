@@ -9,7 +9,7 @@ import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.backup.VolumeBackupRun;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.HookWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ class PendingHooksTest {
 
         hooks.finish(warnings::add);
 
-        assertThat(warnings).extracting(Problem::message).containsExactly(AnnotationMessage.HOOKS_STILL_PENDING);
+        assertThat(warnings).extracting(Problem::message).containsExactly(HookWarning.HOOKS_STILL_PENDING);
         assertThat(file).exists();
     }
 }

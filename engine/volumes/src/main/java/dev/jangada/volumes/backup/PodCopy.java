@@ -16,8 +16,8 @@ import dev.jangada.volumes.backup.CopyFacts.DumpCoverage;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.DatabaseContainer;
 import dev.jangada.volumes.database.DatabaseDump;
-import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.database.DumpedServer;
 import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.database.Postgresql;
@@ -25,6 +25,7 @@ import dev.jangada.volumes.database.Sqlite;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.pause.PauseRules;
+import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.plan.LiveDatabase;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Membership;
@@ -48,6 +49,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Backs up the volumes of one {@link Member}. If they keep changing, it pauses the Pod; if that is not possible,
@@ -373,24 +375,20 @@ final class PodCopy implements AutoCloseable {
 
     /** The containers that may run the database of a volume, if Jangada has a method for it. */
     private List<DatabaseContainer> servers(VolumeCopy copy) {
-        return facts(copy).database().orElse(null) instanceof DatabaseServer database
-                ? servers(copy, database)
+        KubeObject claim = copy.planned().claim();
+        List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
+        return writers.size() == 1 && facts(copy).database().orElse(null) instanceof DatabaseServer database
+                ? servers(writers.getFirst(), claim, database).toList()
                 : List.of();
     }
 
-    private static List<DatabaseContainer> servers(VolumeCopy copy, DatabaseServer database) {
-        KubeObject claim = copy.planned().claim();
-        List<ObjectNode> writers = PauseRules.writers(claim.tree(), copy.users());
-        if (writers.size() != 1) {
-            return List.of();
-        }
-        KubeObject pod = KubeObject.of(writers.getFirst());
-        return database.containers(writers.getFirst())
-                .filter(container -> Pods.mayWrite(writers.getFirst(), container, claim.name()))
+    private static Stream<DatabaseContainer> servers(ObjectNode writer, KubeObject claim, DatabaseServer database) {
+        KubeObject pod = KubeObject.of(writer);
+        return database.containers(writer)
+                .filter(container -> Pods.mayWrite(writer, container, claim.name()))
                 .map(container -> new Container(
                         pod.namespace(), pod.name(), container.path("name").asText()))
-                .map(container -> new DatabaseContainer(database, pod, container))
-                .toList();
+                .map(container -> new DatabaseContainer(database, pod, container));
     }
 
     private void useMethod(DatabaseContainer server) {
@@ -448,36 +446,41 @@ final class PodCopy implements AutoCloseable {
 
     /** The files protect all other tables, so a failure is a gap of the dump. */
     private void dumpUnloggedTables(VolumeCopy copy) {
-        var postgres = new Postgresql();
-        List<DatabaseContainer> servers;
-        try {
-            servers = run.options().databaseCommands() ? servers(copy, postgres) : List.of();
-        } catch (Problem problem) {
-            copy.warn(unlessInterrupted(problem).localized());
-            servers = List.of();
-        }
-        if (servers.isEmpty()) {
-            copy.warn(LocalizedMessage.of(DatabaseMessage.UNLOGGED_TABLES_SKIPPED));
+        if (!run.options().databaseCommands()) {
+            copy.warn(LocalizedMessage.of(DatabaseWarning.UNLOGGED_TABLES_SKIPPED));
             return;
         }
         KubeObject claim = copy.planned().claim();
-        var name = new VolumeName(claim.namespace(), servers.getFirst().dumpName());
-        if (isFree(name)) {
-            var dump = new DumpCopy(name, "unlogged.sql", Optional.of(postgres.product()));
-            useFirst(
-                            servers,
-                            server -> stored.put(
-                                    name,
-                                    dump.store(
-                                                    run,
-                                                    () -> postgres.dumpUnloggedTables(
-                                                            PodExec.of(run.api().live()), server.container()))
-                                            .stored()))
-                    .stream()
-                    .findFirst()
-                    .map(why -> LocalizedMessage.of(
-                            DatabaseMessage.UNLOGGED_TABLES_NOT_DUMPED, why, LiveCopies.acceptCommand(claim)))
-                    .ifPresent(why -> gaps.put(name, new Missing(name, Remark.of(why))));
+        var postgres = new Postgresql();
+        // A Job may write to the volume too, so each writer is tried.
+        List<DatabaseContainer> servers = PauseRules.writers(
+                        claim.tree(), copy.start().users())
+                .stream()
+                .flatMap(pod -> servers(pod, claim, postgres))
+                .toList();
+        List<LocalizedMessage> failures = useFirst(servers, server -> {
+            var name = new VolumeName(claim.namespace(), server.dumpName());
+            if (isFree(name)) {
+                stored.put(
+                        name,
+                        new DumpCopy(name, "unlogged.sql", Optional.of(postgres.product()))
+                                .store(
+                                        run,
+                                        () -> postgres.dumpUnloggedTables(
+                                                PodExec.of(run.api().live()), server.container()))
+                                .stored());
+            }
+        });
+        if (!failures.isEmpty()) {
+            var name = new VolumeName(claim.namespace(), servers.getFirst().dumpName());
+            gaps.put(
+                    name,
+                    new Missing(
+                            name,
+                            Remark.of(LocalizedMessage.of(
+                                    DatabaseWarning.UNLOGGED_TABLES_NOT_DUMPED,
+                                    failures.getFirst(),
+                                    LiveCopies.acceptCommand(claim)))));
         }
     }
 
@@ -494,18 +497,18 @@ final class PodCopy implements AutoCloseable {
         facts(copy)
                 .misplaced()
                 .ifPresent(
-                        server -> copy.warn(LocalizedMessage.of(DatabaseMessage.DATABASE_MISPLACED, server.product())));
+                        server -> copy.warn(LocalizedMessage.of(DatabaseWarning.DATABASE_MISPLACED, server.product())));
         switch (verdict.risk()) {
             case NONE, MISPLACED_DATABASE -> {}
             case PARTLY_EXCLUDED ->
                 copy.warn(LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_PARTLY_EXCLUDED,
+                        DatabaseWarning.DATABASE_PARTLY_EXCLUDED,
                         verdict.database().orElseThrow().product(),
                         facts(copy).excludedPart().orElseThrow().path(),
                         LiveCopies.acceptCommand(claim)));
             case LIVE_FILES -> {
                 if (!(why.message() instanceof PauseMessage)) {
-                    copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                    copy.warn(LocalizedMessage.of(PauseWarning.NOT_PAUSED, why));
                 }
             }
             case LIVE_DATABASE ->
@@ -519,19 +522,19 @@ final class PodCopy implements AutoCloseable {
             case REWRITTEN_FILES -> {
                 copy.warn(
                         why.message() == PauseMessage.PAUSE_OFF
-                                ? LocalizedMessage.of(DatabaseMessage.DATABASE_NOT_PAUSED)
-                                : LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                                ? LocalizedMessage.of(DatabaseWarning.DATABASE_NOT_PAUSED)
+                                : LocalizedMessage.of(PauseWarning.NOT_PAUSED, why));
                 copy.warn(LocalizedMessage.of(
-                        DatabaseMessage.FILES_REWRITTEN,
+                        DatabaseWarning.FILES_REWRITTEN,
                         copy.reading().tree().rewritten().examples().getFirst(),
                         LiveCopies.acceptCommand(claim)));
             }
             case OMITTED_FROM_DUMP -> {
                 if (why.message() != PauseMessage.PAUSE_OFF) {
-                    copy.warn(LocalizedMessage.of(PauseMessage.NOT_PAUSED, why));
+                    copy.warn(LocalizedMessage.of(PauseWarning.NOT_PAUSED, why));
                 }
                 copy.warn(LocalizedMessage.of(
-                        DatabaseMessage.DUMP_OMITS_DATABASE,
+                        DatabaseWarning.DUMP_OMITS_DATABASE,
                         omittedFromDump(copy).orElseThrow(),
                         LiveCopies.acceptCommand(claim)));
             }

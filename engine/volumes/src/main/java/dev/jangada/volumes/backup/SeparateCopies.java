@@ -4,6 +4,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Remark;
 import dev.jangada.volumes.pause.PauseMessage;
 import dev.jangada.volumes.pause.PauseRules;
+import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun.Stored;
@@ -62,7 +63,7 @@ final class SeparateCopies {
                 VolumeName name = first.summary().name();
                 var warnings = new ArrayList<>(first.warnings());
                 warnings.add(Remark.of(LocalizedMessage.of(
-                        PauseMessage.NO_COMMON_INSTANT,
+                        PauseWarning.NO_COMMON_INSTANT,
                         name.namespace(),
                         together
                                         || application.stream()

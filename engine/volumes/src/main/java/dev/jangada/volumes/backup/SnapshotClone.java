@@ -15,7 +15,7 @@ import dev.jangada.volumes.mount.HelperPod;
 import dev.jangada.volumes.mount.HelperPodSpec;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
-import dev.jangada.volumes.plan.PlanMessage;
+import dev.jangada.volumes.plan.PlanWarning;
 import dev.jangada.volumes.plan.VolumePlanner;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -153,7 +153,7 @@ final class SnapshotClone implements AutoCloseable {
                 Optional.of(claim.at("/spec/storageClassName").asText());
         api.list(VolumeApi.PV, Selection.ALL, volume -> {
             if (VolumePlanner.availableIn(volume).equals(storageClass)) {
-                throw new Problem(ExitCode.FAILED, PlanMessage.CLASS_HAS_UNBOUND_VOLUME, VolumeApi.name(volume));
+                throw new Problem(ExitCode.FAILED, PlanWarning.CLASS_HAS_UNBOUND_VOLUME, VolumeApi.name(volume));
             }
         });
     }

@@ -2,8 +2,8 @@ package dev.jangada.volumes.backup;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.store.VolumeRun;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +40,6 @@ public record UnprotectedDatabases(boolean pauses, boolean databaseCommands) {
     private boolean isChosen(VolumeRun.Stored volume) {
         boolean hasCommand = databaseCommands
                 && volume.summary().database().filter(DatabaseServer::isProduct).isPresent();
-        return !pauses && !hasCommand && volume.warnings().stream().anyMatch(DatabaseMessage::isAboutLiveDatabase);
+        return !pauses && !hasCommand && volume.warnings().stream().anyMatch(DatabaseWarning::isAboutLiveDatabase);
     }
 }

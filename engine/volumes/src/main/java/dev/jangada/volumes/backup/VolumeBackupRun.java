@@ -113,7 +113,7 @@ public final class VolumeBackupRun {
         hooks.finishPending(listener::warn);
         int leftovers = Leftovers.remove(api, request.stateFolder(), options.backup(), warn);
         if (leftovers > 0) {
-            listener.warn(LocalizedMessage.of(VolumeBackupMessage.LEFTOVERS_DELETED, leftovers));
+            listener.warn(LocalizedMessage.of(VolumeBackupWarning.LEFTOVERS_DELETED, leftovers));
         }
         VolumePlan plan = VolumePlanner.plan(api, hosts, options);
         listener.planned(

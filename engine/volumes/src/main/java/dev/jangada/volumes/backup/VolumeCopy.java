@@ -30,6 +30,7 @@ import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mover.Mover;
 import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.plan.PlanMessage;
+import dev.jangada.volumes.plan.PlanWarning;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlanner;
 import dev.jangada.volumes.store.Membership;
@@ -165,7 +166,7 @@ final class VolumeCopy implements AutoCloseable {
         if (!needsSnapshot(users)
                 && run.snapshotTimeouts().isHanging(planned.volume().tree())) {
             warnings.add(LocalizedMessage.of(
-                    VolumeBackupMessage.SNAPSHOT_SKIPPED,
+                    VolumeBackupWarning.SNAPSHOT_SKIPPED,
                     planned.source().driver().orElseThrow()));
             return false;
         }
@@ -262,7 +263,7 @@ final class VolumeCopy implements AutoCloseable {
         if (VOLUME_LOST.contains(problem.message()) || needsSnapshot(start.users())) {
             throw problem;
         }
-        warnings.add(LocalizedMessage.of(VolumeBackupMessage.COPIED_WITHOUT_SNAPSHOT, problem));
+        warnings.add(LocalizedMessage.of(VolumeBackupWarning.COPIED_WITHOUT_SNAPSHOT, problem));
     }
 
     private void dropSnapshot() {
@@ -327,6 +328,10 @@ final class VolumeCopy implements AutoCloseable {
                 mount.check().run();
                 var _ = openFiles();
             }
+            // On a shared file system, all nodes have the same files.
+            warnings.removeIf(warning -> warning.message() == PlanWarning.PATH_ON_SEVERAL_NODES
+                    && !mount.path().isBlock()
+                    && !openFiles().isLocal());
             // Mounting and waiting for the node can take long.
             List<ObjectNode> users = mounts.users(planned.users());
             try (BackupHooks.Running hooks = beginHooks(users)) {
@@ -574,7 +579,7 @@ final class VolumeCopy implements AutoCloseable {
         previous.map(backup -> backup.summary().files())
                 .filter(before -> before > 0 && tree.files() == 0)
                 .ifPresent(before -> warnings.add(LocalizedMessage.of(
-                        VolumeBackupMessage.NOW_EMPTY,
+                        VolumeBackupWarning.NOW_EMPTY,
                         before,
                         path.path(),
                         path.host().node())));
@@ -582,11 +587,11 @@ final class VolumeCopy implements AutoCloseable {
                 .filter(SOCKET_NAME.asMatchPredicate().negate())
                 .findFirst()
                 .ifPresent(example -> warnings.add(LocalizedMessage.of(
-                        VolumeBackupMessage.ENTRIES_SKIPPED, tree.skipped().count(), example)));
+                        VolumeBackupWarning.ENTRIES_SKIPPED, tree.skipped().count(), example)));
         if (planned.source().nodePath().isPresent() && !path.isMountPoint()) {
             path.wholeSystemDirectory()
                     .ifPresent(directory ->
-                            warnings.add(LocalizedMessage.of(VolumeBackupMessage.NOT_RESTORABLE_IN_PLACE, directory)));
+                            warnings.add(LocalizedMessage.of(VolumeBackupWarning.NOT_RESTORABLE_IN_PLACE, directory)));
         }
     }
 

@@ -3,12 +3,21 @@ package dev.jangada.volumes.backup;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Message;
+import dev.jangada.problem.Problem;
+import dev.jangada.volumes.database.DatabaseWarning;
+import dev.jangada.volumes.exec.HookWarning;
+import dev.jangada.volumes.plan.PlanWarning;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists what went wrong in a run, for logs and pages. */
 public final class VolumeRemarks {
@@ -23,6 +32,25 @@ public final class VolumeRemarks {
                 .forEach(volume -> volume.warnings()
                         .forEach(warning -> remarks.add(about(volume.summary().name(), warning.localized()))));
         return List.copyOf(remarks);
+    }
+
+    /** The first warning for which a run is partial, although its volume is stored and protected. */
+    public static Optional<Problem> unresolved(VolumeRun run) {
+        Set<String> codes = Stream.of(
+                        HookWarning.HOOK_POST_FAILED,
+                        HookWarning.HOOK_PENDING,
+                        DatabaseWarning.DUMP_ROW_TOO_LARGE,
+                        PlanWarning.PATH_ON_SEVERAL_NODES)
+                .map(Message::code)
+                .collect(Collectors.toSet());
+        return run.stored().stream()
+                .flatMap(volume -> volume.warnings().stream()
+                        .filter(warning -> codes.contains(warning.code()))
+                        .map(warning -> new Problem(
+                                null,
+                                ExitCode.INCOMPLETE,
+                                about(volume.summary().name(), warning.localized()))))
+                .findFirst();
     }
 
     /** What to do about the files and mounts that a backup lacks; empty if there are none. */
@@ -43,7 +71,7 @@ public final class VolumeRemarks {
     static Optional<LocalizedMessage> excluded(ExcludedPaths paths) {
         return paths.isEmpty()
                 ? Optional.empty()
-                : Optional.of(LocalizedMessage.of(VolumeBackupMessage.PATHS_EXCLUDED, paths.toString()));
+                : Optional.of(LocalizedMessage.of(VolumeBackupWarning.PATHS_EXCLUDED, paths.toString()));
     }
 
     static Optional<LocalizedMessage> unreadable(PathSample all, PathSample tooLong, String node) {

@@ -94,18 +94,18 @@ final class DumpContent {
     List<LocalizedMessage> warnings(OptionalLong previousBytes) {
         var warnings = new ArrayList<LocalizedMessage>();
         if (errors.contains(SPANS_TIME)) {
-            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_SPANS_TIME, pod));
+            warnings.add(LocalizedMessage.of(DatabaseWarning.DUMP_SPANS_TIME, pod));
         }
         if (!packet.isLoadable() && Mysql.isDump(head.toString(StandardCharsets.ISO_8859_1))) {
-            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_ROW_TOO_LARGE, pod));
+            warnings.add(LocalizedMessage.of(DatabaseWarning.DUMP_ROW_TOO_LARGE, pod));
         }
         String others = errors.replace(SPANS_TIME, "").strip();
         if (!others.isEmpty()) {
-            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_PRINTED_ERRORS, pod, others));
+            warnings.add(LocalizedMessage.of(DatabaseWarning.DUMP_PRINTED_ERRORS, pod, others));
         }
         if (bytes * 2 < previousBytes.orElse(0)
                 && !Postgresql.isOfUnloggedTables(head.toString(StandardCharsets.ISO_8859_1))) {
-            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));
+            warnings.add(LocalizedMessage.of(DatabaseWarning.DUMP_SHRANK, pod, bytes, previousBytes.getAsLong()));
         }
         return warnings;
     }

@@ -90,7 +90,7 @@ public final class DumpStream extends InputStream {
     public List<LocalizedMessage> warnings(OptionalLong previousBytes) {
         var warnings = new ArrayList<>(content.warnings(previousBytes));
         if (!confirmsEnd()) {
-            warnings.add(LocalizedMessage.of(DatabaseMessage.DUMP_END_NOT_CONFIRMED, pod));
+            warnings.add(LocalizedMessage.of(DatabaseWarning.DUMP_END_NOT_CONFIRMED, pod));
         }
         return warnings;
     }

@@ -42,7 +42,7 @@ public final class LiveCopies {
                 users.stream().filter(DatabaseDump::isIn).findFirst();
         if (annotated.isPresent()) {
             return LocalizedMessage.of(
-                    DatabaseMessage.DATABASE_NOT_DUMPED,
+                    DatabaseWarning.DATABASE_NOT_DUMPED,
                     name,
                     database.product(),
                     annotated.get().name(),
@@ -50,9 +50,9 @@ public final class LiveCopies {
         }
         return database.command().isEmpty()
                 ? LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_WITHOUT_COMMAND, name, database.product(), acceptCommand(claim))
+                        DatabaseWarning.DATABASE_WITHOUT_COMMAND, name, database.product(), acceptCommand(claim))
                 : LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_COPIED_LIVE,
+                        DatabaseWarning.DATABASE_COPIED_LIVE,
                         name,
                         database.product(),
                         annotations(database, claim, users)

@@ -9,6 +9,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mount.Pods;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ public final class BackupHooks {
                     hooks.pre().ifPresent(pre -> Freeze.claims(pod, pre));
                     found.add(hooks);
                 } else {
-                    warnings.accept(LocalizedMessage.of(AnnotationMessage.HOOKS_NOT_ALLOWED, pod.toString()));
+                    warnings.accept(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString()));
                 }
             } catch (Problem invalid) {
                 warnings.accept(skipped(invalid));
@@ -102,7 +103,7 @@ public final class BackupHooks {
     }
 
     private static LocalizedMessage skipped(Problem reason) {
-        return LocalizedMessage.of(AnnotationMessage.HOOKS_SKIPPED, reason.localized());
+        return LocalizedMessage.of(HookWarning.HOOKS_SKIPPED, reason.localized());
     }
 
     /** Whether a journal has post hooks, of a run in progress or of an earlier one. */
@@ -164,7 +165,7 @@ public final class BackupHooks {
                         .isEmpty()) {
             pending.delete();
         } else if (finish(pending, false, warnings)) {
-            warnings.accept(LocalizedMessage.of(AnnotationMessage.HOOK_RAN_LATE, container.podName()));
+            warnings.accept(LocalizedMessage.of(HookWarning.HOOK_RAN_LATE, container.podName()));
         }
     }
 
@@ -185,10 +186,10 @@ public final class BackupHooks {
             failure = pending.hook().run(exec);
         } catch (Problem unknown) {
             warnings.accept(LocalizedMessage.of(
-                    AnnotationMessage.HOOK_PENDING, pending.hook().container().podName(), unknown.localized()));
+                    HookWarning.HOOK_PENDING, pending.hook().container().podName(), unknown.localized()));
             return false;
         }
-        failure.ifPresent(reason -> warnings.accept(LocalizedMessage.of(AnnotationMessage.HOOK_POST_FAILED, reason)));
+        failure.ifPresent(reason -> warnings.accept(LocalizedMessage.of(HookWarning.HOOK_POST_FAILED, reason)));
         if (!repeat) {
             pending.delete();
         }
@@ -275,10 +276,25 @@ public final class BackupHooks {
             }
             hooks.post()
                     .map(post -> PendingHook.create(journal, clusterUid(), pod.uid(), post))
-                    .ifPresent(pending ->
-                            afterwards.push(() -> finish(pending, unfinished.contains(pod.uid()), warnings)));
+                    .ifPresent(pending -> afterwards.push(() -> finish(
+                            pending,
+                            unfinished.contains(pod.uid()),
+                            failure -> warnings.accept(unlessGone(pod, failure)))));
             begun = true;
             hooks.pre().ifPresent(pre -> runPreHook(pod, pre));
+        }
+
+        /** A Pod that was evicted meanwhile holds no lock. */
+        private LocalizedMessage unlessGone(AnnotatedPod pod, LocalizedMessage failure) {
+            try {
+                return current(pod.namespace(), pod.name(), pod.uid())
+                                .filter(now -> Pods.isRunning(now.tree()))
+                                .isPresent()
+                        ? failure
+                        : skipped(new Problem(ExitCode.FAILED, AnnotationMessage.HOOK_POD_GONE, pod.toString()));
+            } catch (Problem unknown) {
+                return failure;
+            }
         }
 
         private void runPreHook(AnnotatedPod pod, Hook pre) {

@@ -86,10 +86,7 @@ record Hook(String annotation, Container container, List<String> command, Durati
         return result.succeeded()
                 ? Optional.empty()
                 : Optional.of(LocalizedMessage.of(
-                        AnnotationMessage.HOOK_FAILED,
-                        container.podName(),
-                        annotation,
-                        AnnotationMessage.reason(result)));
+                        HookWarning.HOOK_FAILED, container.podName(), annotation, AnnotationMessage.reason(result)));
     }
 
     /** Like {@link #run}, with every failure as the result. */
@@ -104,8 +101,7 @@ record Hook(String annotation, Container container, List<String> command, Durati
             ended.run();
             return failure;
         } catch (Problem unknown) {
-            return Optional.of(
-                    LocalizedMessage.of(AnnotationMessage.HOOK_FAILED, container.podName(), annotation, unknown));
+            return Optional.of(LocalizedMessage.of(HookWarning.HOOK_FAILED, container.podName(), annotation, unknown));
         }
     }
 }

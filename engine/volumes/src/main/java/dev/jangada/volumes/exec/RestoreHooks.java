@@ -54,16 +54,17 @@ public final class RestoreHooks {
         AnnotatedPod pod = AnnotatedPod.of(object);
         var warnings = new ArrayList<LocalizedMessage>();
         if (!pod.annotation(INIT_IMAGE).isEmpty()) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.HOOK_INIT_UNSUPPORTED, pod.toString()));
+            warnings.add(LocalizedMessage.of(
+                    allowed ? HookWarning.HOOK_INIT_UNSUPPORTED : HookWarning.HOOKS_NOT_ALLOWED, pod.toString()));
         }
         try {
             Optional<Hook> hook = Hook.of(pod, Hook.RESTORE_PREFIX);
             if (allowed) {
                 return new Plan(hook.map(each -> each.description(AnnotationMessage.HOOK_RESTORE)), warnings);
             }
-            hook.ifPresent(_ -> warnings.add(LocalizedMessage.of(AnnotationMessage.HOOKS_NOT_ALLOWED, pod.toString())));
+            hook.ifPresent(_ -> warnings.add(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString())));
         } catch (Problem invalid) {
-            warnings.add(LocalizedMessage.of(AnnotationMessage.HOOKS_SKIPPED, invalid.localized()));
+            warnings.add(LocalizedMessage.of(HookWarning.RESTORE_HOOK_INVALID, invalid.localized()));
         }
         return new Plan(Optional.empty(), warnings);
     }
@@ -96,8 +97,8 @@ public final class RestoreHooks {
                 }
             }
             if (!waiting && (unused.isEmpty() || waited.compareTo(DEFAULT_WAIT_TIMEOUT) > 0)) {
-                unused.forEach(claim -> failures.add(new Failure(
-                        LocalizedMessage.of(AnnotationMessage.HOOK_WITHOUT_POD, namespace + "/" + claim), false)));
+                unused.forEach(claim -> failures.add(
+                        new Failure(LocalizedMessage.of(HookWarning.HOOK_WITHOUT_POD, namespace + "/" + claim), true)));
                 return failures;
             }
             pauses.sleep(pauses.next());
@@ -126,7 +127,7 @@ public final class RestoreHooks {
         try {
             hook = Hook.of(pod, Hook.RESTORE_PREFIX).orElseThrow();
         } catch (Problem invalid) {
-            failures.add(new Failure(LocalizedMessage.of(AnnotationMessage.HOOKS_SKIPPED, invalid.localized()), false));
+            failures.add(new Failure(LocalizedMessage.of(HookWarning.RESTORE_HOOK_INVALID, invalid.localized()), true));
             return true;
         }
         JsonNode status = pod.status(hook.container());
@@ -143,7 +144,7 @@ public final class RestoreHooks {
             return false;
         }
         failures.add(new Failure(
-                LocalizedMessage.of(AnnotationMessage.HOOK_WAIT_TIMED_OUT, pod.toString(), limit.toSeconds()),
+                LocalizedMessage.of(HookWarning.HOOK_WAIT_TIMED_OUT, pod.toString(), limit.toSeconds()),
                 hook.required()));
         return true;
     }

@@ -302,7 +302,7 @@ public final class ImageCapture {
             try {
                 containerd(node).read(List.copyOf(batch.keySet()), (file, size, content) -> {
                     if (!blobs.add(Objects.requireNonNull(batch.remove(file)), size, content)) {
-                        warnings.add(Remark.of(LocalizedMessage.of(ImageMessage.BLOB_DIFFERS, node, file)));
+                        warnings.add(Remark.of(LocalizedMessage.of(ImageWarning.BLOB_DIFFERS, node, file)));
                     }
                     transfer.progress().report(readBytes.addAndGet(size), expectedBytes.get());
                 });

@@ -15,8 +15,6 @@ public enum ImageMessage implements Message {
     RUNTIME_NOT_COVERED,
     CONTAINERD_FAILED,
     NO_ROOM_FOR_IMAGE,
-    BLOB_DIFFERS,
-    IMAGES_UNCONFIRMED,
     IMAGE_LIST_UNREADABLE,
-    NOT_IMPORTED,
+    NOT_IMPORTED
 }

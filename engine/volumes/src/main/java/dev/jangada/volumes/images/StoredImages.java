@@ -65,7 +65,7 @@ public final class StoredImages {
         Optional<VolumeBackup> confirmed = confirmed(store, candidates).findFirst();
         if (!confirmed.equals(Optional.of(last))) {
             warn.accept(new Problem(
-                    ExitCode.DONE, ImageMessage.IMAGES_UNCONFIRMED, last.id().brief(), last.time()));
+                    ExitCode.DONE, ImageWarning.IMAGES_UNCONFIRMED, last.id().brief(), last.time()));
         }
         return confirmed.map(backup -> new StoredImages(backup, store.content(backup)));
     }

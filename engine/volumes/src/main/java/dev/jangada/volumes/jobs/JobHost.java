@@ -141,7 +141,7 @@ final class JobHost implements ConnectedHost, Mover {
                     warnings.accept(new Problem(
                             problem,
                             ExitCode.DONE,
-                            JobMessage.JOB_REPEATED,
+                            JobWarning.JOB_REPEATED,
                             problem.localized().arguments().toArray()));
                 }
             }
@@ -187,7 +187,7 @@ final class JobHost implements ConnectedHost, Mover {
             }
             stopWorker();
             direct = Optional.empty();
-            jobs.fallBack(new Problem(problem, ExitCode.DONE, JobMessage.JOB_WITHOUT_REPOSITORY, node, problem));
+            jobs.fallBack(new Problem(problem, ExitCode.DONE, JobWarning.JOB_WITHOUT_REPOSITORY, node, problem));
             return Optional.empty();
         }
     }

@@ -11,9 +11,9 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
-import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.images.ImageMessage;
-import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
@@ -138,7 +138,7 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
 
         run.stored()
                 .forEach(volume -> volume.warnings().stream()
-                        .filter(warning -> warning.code().equals(PauseMessage.NO_COMMON_INSTANT.code()))
+                        .filter(warning -> warning.code().equals(PauseWarning.NO_COMMON_INSTANT.code()))
                         .forEach(warning -> apart.put(volume.summary().name().namespace(), warning.localized())));
     }
 
@@ -149,9 +149,9 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
             unprotected.put(
                     name,
                     volume.warnings().stream()
-                            .filter(warning -> warning.code().equals(PauseMessage.NOT_PAUSED.code())
-                                    || warning.code().equals(DatabaseMessage.DATABASE_MISPLACED.code())
-                                    || warning.code().equals(DatabaseMessage.DATABASE_PARTLY_EXCLUDED.code()))
+                            .filter(warning -> warning.code().equals(PauseWarning.NOT_PAUSED.code())
+                                    || warning.code().equals(DatabaseWarning.DATABASE_MISPLACED.code())
+                                    || warning.code().equals(DatabaseWarning.DATABASE_PARTLY_EXCLUDED.code()))
                             .findFirst()
                             .map(Remark::localized));
         }

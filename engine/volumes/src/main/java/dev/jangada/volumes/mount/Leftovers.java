@@ -57,7 +57,7 @@ public final class Leftovers {
             leftovers.removeAbandoned(namespaces);
             var _ = releaseDrillVolumes(api);
         } catch (Problem problem) {
-            warnings.accept(new Problem(problem, ExitCode.DONE, MountMessage.LEFTOVERS_UNKNOWN, problem));
+            warnings.accept(new Problem(problem, ExitCode.DONE, MountWarning.LEFTOVERS_UNKNOWN, problem));
         }
         return leftovers.deleted;
     }

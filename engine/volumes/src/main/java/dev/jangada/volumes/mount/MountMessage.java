@@ -27,13 +27,9 @@ public enum MountMessage implements Message {
     HELPER_ENDED,
     /** The other Pod, the PVC. */
     HELPER_YIELDED,
-    /** The kind, the namespace, the name, the reason. */
-    NOT_DELETED,
     /** The PV. */
     VOLUME_NOT_SEEN,
     KEEPS_CHANGING,
-    /** The reason. */
-    LEFTOVERS_UNKNOWN,
     SERVER_TIME_UNKNOWN,
     NO_NODE_READY
 }

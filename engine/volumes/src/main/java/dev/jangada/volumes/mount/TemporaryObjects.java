@@ -321,7 +321,7 @@ public final class TemporaryObjects implements AutoCloseable {
         return new Problem(
                 why,
                 ExitCode.DONE,
-                MountMessage.NOT_DELETED,
+                MountWarning.NOT_DELETED,
                 entry.kind().kind(),
                 entry.namespace(),
                 entry.name(),

@@ -4,7 +4,6 @@ import dev.jangada.problem.Message;
 
 /** Why a Pod is not paused. */
 public enum PauseMessage implements Message {
-    NOT_PAUSED,
     PAUSE_OFF,
     PAUSE_WITHOUT_WRITER,
     PAUSE_SEVERAL_WRITERS,
@@ -20,7 +19,6 @@ public enum PauseMessage implements Message {
     LIMIT_OF_GRACE_PERIOD,
     LIMIT_OF_SENTINEL,
     PAUSE_LEFT_OUT,
-    NO_COMMON_INSTANT,
     GROUP_OFF,
     GROUP_TOO_LARGE,
     GROUP_LEFT_OUT,

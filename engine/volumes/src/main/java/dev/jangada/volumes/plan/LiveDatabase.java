@@ -4,9 +4,10 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.DatabaseDump;
-import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseWarning;
 import java.util.List;
 
 /** Tells users what to do about a database that is copied while it runs. */
@@ -27,12 +28,12 @@ public final class LiveDatabase {
             boolean hasHooks) {
         if (pauseObstacle.message() != PauseMessage.PAUSE_OFF) {
             return List.of(
-                    LocalizedMessage.of(PauseMessage.NOT_PAUSED, pauseObstacle),
+                    LocalizedMessage.of(PauseWarning.NOT_PAUSED, pauseObstacle),
                     LiveCopies.warning(database, claim, users, hasHooks));
         }
         return List.of(
                 users.stream().anyMatch(DatabaseDump::isIn)
                         ? LiveCopies.warning(database, claim, users, hasHooks)
-                        : LocalizedMessage.of(DatabaseMessage.DATABASE_NOT_PAUSED));
+                        : LocalizedMessage.of(DatabaseWarning.DATABASE_NOT_PAUSED));
     }
 }

@@ -23,21 +23,13 @@ public enum PlanMessage implements Message {
     BLOCK_IN_USE,
     /** A node. */
     NO_READY_NODE,
-    /** The node. */
-    PATH_ON_SEVERAL_NODES,
-    /** The driver. */
-    SNAPSHOT_CLASS_RETAINS,
-    /** The driver. */
-    SNAPSHOT_CLASS_OF_LONGHORN,
-    CLASS_HAS_UNBOUND_VOLUME,
     EXCLUDED_BY_STORAGE_CLASS,
     TEMPLATES_NOT_READ,
     UNKNOWN_POD_VOLUME,
     PATHS_ANNOTATION_INVALID,
     VOLUME_WITHOUT_CLAIM,
     REPLICA_NOT_DUMPED,
-    DUMP_IS_ONLY_COPY,
-    CLASS_REFERS_TO_CLAIM;
+    DUMP_IS_ONLY_COPY;
 
     /** Whether what a run has skipped for this reason is a database dump that was asked for. */
     public static boolean isSkippedDump(Remark reason) {

@@ -69,7 +69,7 @@ final class SnapshotClasses {
                 .findFirst();
         if (chosen.isEmpty() && !matching.isEmpty()) {
             warnings.accept(LocalizedMessage.of(
-                    isLonghorn ? PlanMessage.SNAPSHOT_CLASS_OF_LONGHORN : PlanMessage.SNAPSHOT_CLASS_RETAINS, driver));
+                    isLonghorn ? PlanWarning.SNAPSHOT_CLASS_OF_LONGHORN : PlanWarning.SNAPSHOT_CLASS_RETAINS, driver));
         }
         return chosen;
     }

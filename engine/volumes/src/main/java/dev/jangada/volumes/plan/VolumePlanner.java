@@ -161,14 +161,14 @@ public final class VolumePlanner {
                 .flatMap(driver -> snapshotClasses.of(driver, warnings::add));
         String unbound = available.get(storageClass);
         if (snapshotClass.isPresent() && unbound != null) {
-            warnings.add(LocalizedMessage.of(PlanMessage.CLASS_HAS_UNBOUND_VOLUME, unbound));
+            warnings.add(LocalizedMessage.of(PlanWarning.CLASS_HAS_UNBOUND_VOLUME, unbound));
             snapshotClass = Optional.empty();
         }
         // A block volume in use cannot be read in any other way, so its snapshot is worth a try.
         if (snapshotClass.isPresent()
                 && snapshotClasses.needsRealClaim(storageClass)
                 && !(source.isBlock() && !pods.isEmpty())) {
-            warnings.add(LocalizedMessage.of(PlanMessage.CLASS_REFERS_TO_CLAIM, storageClass));
+            warnings.add(LocalizedMessage.of(PlanWarning.CLASS_REFERS_TO_CLAIM, storageClass));
             snapshotClass = Optional.empty();
         }
         Optional<String> node = Optional.empty();
@@ -236,7 +236,7 @@ public final class VolumePlanner {
         String node = VolumePath.nodeOf(hosts, volume, claim, pods);
         hosts.requireHost(node);
         if (pods.stream().map(Pods::node).anyMatch(other -> !other.isEmpty() && !other.equals(node))) {
-            warnings.add(LocalizedMessage.of(PlanMessage.PATH_ON_SEVERAL_NODES, node));
+            warnings.add(LocalizedMessage.of(PlanWarning.PATH_ON_SEVERAL_NODES, node));
         }
         return node;
     }

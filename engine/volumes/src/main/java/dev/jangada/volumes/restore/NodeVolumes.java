@@ -35,6 +35,8 @@ import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +44,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives a restore access to the volumes on the nodes of its target. Thread-safe. */
@@ -133,9 +134,9 @@ public final class NodeVolumes implements VolumeAccess {
                         new Problem(ExitCode.INCOMPLETE, message, target, paths.count(), VolumeFiles.examples(paths)));
             }
         };
-        add.accept(VolumeRestoreMessage.OWNER_NOT_KEPT, restored.otherOwner());
-        add.accept(VolumeRestoreMessage.METADATA_NOT_KEPT, restored.inexact());
-        add.accept(VolumeRestoreMessage.ENTRIES_NOT_CREATED, restored.skipped());
+        add.accept(VolumeRestoreWarning.OWNER_NOT_KEPT, restored.otherOwner());
+        add.accept(VolumeRestoreWarning.METADATA_NOT_KEPT, restored.inexact());
+        add.accept(VolumeRestoreWarning.ENTRIES_NOT_CREATED, restored.skipped());
         return warnings;
     }
 
@@ -185,16 +186,19 @@ public final class NodeVolumes implements VolumeAccess {
         if (!allowsHooks) {
             return List.of();
         }
-        Set<String> withHooks = pvcs.stream()
-                .filter(pvc ->
-                        VolumeUsers.of(cluster, new ObjectKey(RestoredKinds.PVC, namespace, pvc)).running().stream()
-                                .anyMatch(user ->
-                                        RestoreHooks.plan(user, true).hook().isPresent()))
-                .collect(Collectors.toSet());
-        if (withHooks.isEmpty()) {
-            return List.of();
+        var required = new LinkedHashSet<LocalizedMessage>();
+        var withHooks = new HashSet<String>();
+        for (String pvc : pvcs) {
+            for (KubeObject user : VolumeUsers.of(cluster, new ObjectKey(RestoredKinds.PVC, namespace, pvc))
+                    .running()) {
+                RestoreHooks.Plan plan = RestoreHooks.plan(user, true);
+                required.addAll(plan.warnings());
+                plan.hook().ifPresent(_ -> withHooks.add(pvc));
+            }
         }
-        var required = new ArrayList<LocalizedMessage>();
+        if (withHooks.isEmpty()) {
+            return List.copyOf(required);
+        }
         for (RestoreHooks.Failure failure : RestoreHooks.run(cluster, namespace, withHooks)) {
             if (failure.required()) {
                 required.add(failure.reason());
@@ -202,6 +206,6 @@ public final class NodeVolumes implements VolumeAccess {
                 storage.warnings().accept(new Problem(null, ExitCode.INCOMPLETE, failure.reason()));
             }
         }
-        return required;
+        return List.copyOf(required);
     }
 }

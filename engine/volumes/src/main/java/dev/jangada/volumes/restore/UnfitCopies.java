@@ -97,7 +97,7 @@ public final class UnfitCopies {
                         .toList();
                 if (!galera.isEmpty()) {
                     warnings.add(LocalizedMessage.of(
-                            VolumeRestoreMessage.GALERA_NEEDS_BOOTSTRAP, String.join(", ", galera)));
+                            VolumeRestoreWarning.GALERA_NEEDS_BOOTSTRAP, String.join(", ", galera)));
                 }
                 warnings.addAll(of(namespace.stream()
                         .flatMap(backup -> part(store, backup).stream())
@@ -136,7 +136,7 @@ public final class UnfitCopies {
                 parts.stream().filter(part -> part.server().isPresent()).toList();
         List<Part> primaries =
                 servers.stream().filter(part -> !standbys.contains(part.pod())).toList();
-        var found = new EnumMap<VolumeRestoreMessage, SortedSet<String>>(VolumeRestoreMessage.class);
+        var found = new EnumMap<VolumeRestoreWarning, SortedSet<String>>(VolumeRestoreWarning.class);
         for (Part part : parts) {
             List<Part> apart = part.relatedAmong(primaries).stream()
                     .filter(part::isApartFrom)
@@ -144,7 +144,7 @@ public final class UnfitCopies {
             List<Part> peers = apart.stream()
                     .filter(other -> other.server().equals(part.server()))
                     .toList();
-            Consumer<VolumeRestoreMessage> note = message ->
+            Consumer<VolumeRestoreWarning> note = message ->
                     found.computeIfAbsent(message, _ -> new TreeSet<>()).add(part.name());
             if (standbys.contains(part.pod())) {
                 // Others, such as Redis, copy all data again by themselves.
@@ -152,20 +152,20 @@ public final class UnfitCopies {
                         && part.server().filter(DatabaseServer::isProduct).isPresent()) {
                     note.accept(
                             peers.stream().allMatch(part::isOlderThan)
-                                    ? VolumeRestoreMessage.STANDBY_BEHIND
-                                    : VolumeRestoreMessage.STANDBY_AHEAD);
+                                    ? VolumeRestoreWarning.STANDBY_BEHIND
+                                    : VolumeRestoreWarning.STANDBY_AHEAD);
                 }
             } else if (part.server().isPresent()
                     && primaries.stream()
                             .filter(part::isApartFrom)
                             .anyMatch(other -> other.template().equals(part.template()))) {
-                note.accept(VolumeRestoreMessage.MEMBERS_APART);
+                note.accept(VolumeRestoreWarning.MEMBERS_APART);
             } else if (servers.stream().noneMatch(server -> server.pod().equals(part.pod()))
                     && apart.stream()
                             .anyMatch(other ->
                                     DatabaseServer.isProduct(other.server().orElseThrow())
                                             && !other.isOlderThan(part))) {
-                note.accept(VolumeRestoreMessage.FILES_BEHIND);
+                note.accept(VolumeRestoreWarning.FILES_BEHIND);
             }
         }
         return found.entrySet().stream()

@@ -6,7 +6,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
-import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
@@ -38,7 +38,7 @@ class UnprotectedDatabasesTest {
             boolean pauses,
             boolean commands,
             String database,
-            DatabaseMessage warning,
+            DatabaseWarning warning,
             boolean isUnprotected,
             ExitCode code) {
         var summary = new VolumeSummary(

@@ -122,7 +122,7 @@ class DatabaseDumpTest {
                         List.of(replica("db-1", "StatefulSet", "db", true)),
                         true))
                 .isEqualTo(LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_NOT_DUMPED, "shop/data-db-1", "PostgreSQL", "db-1", 1));
+                        DatabaseWarning.DATABASE_NOT_DUMPED, "shop/data-db-1", "PostgreSQL", "db-1", 1));
     }
 
     @ParameterizedTest
@@ -154,7 +154,7 @@ class DatabaseDumpTest {
                         List.of(KubeObject.of(pod)),
                         false))
                 .isEqualTo(LocalizedMessage.of(
-                        DatabaseMessage.DATABASE_COPIED_LIVE,
+                        DatabaseWarning.DATABASE_COPIED_LIVE,
                         "shop/data-db-0",
                         "SQLite",
                         "k8up.io/backupcommand: sqlite3 -readonly -cmd '.timeout 30000' /data/a.db .dump\nk8up.io/backupcommand-container: db",

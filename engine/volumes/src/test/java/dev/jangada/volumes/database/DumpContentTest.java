@@ -61,7 +61,7 @@ class DumpContentTest {
     void theStandardErrorOfAStoredDumpIsAWarning() {
         assertThat(ended("20".repeat(200) + "31", "permission denied").warnings(OptionalLong.of(201)))
                 .containsExactly(
-                        LocalizedMessage.of(DatabaseMessage.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
+                        LocalizedMessage.of(DatabaseWarning.DUMP_PRINTED_ERRORS, "shop/db-0", "permission denied"));
     }
 
     @Test
@@ -90,12 +90,12 @@ class DumpContentTest {
         content.add(mebibyte, 0, 1);
 
         assertThat(content.warnings(OptionalLong.empty()))
-                .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_ROW_TOO_LARGE, "shop/db-0"));
+                .containsExactly(LocalizedMessage.of(DatabaseWarning.DUMP_ROW_TOO_LARGE, "shop/db-0"));
     }
 
     @Test
     void aBuiltInDumpThatIsNotFromOneInstantIsAWarningOfItsOwn() {
         assertThat(ended("31", "jangada: not from one instant").warnings(OptionalLong.empty()))
-                .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_SPANS_TIME, "shop/db-0"));
+                .containsExactly(LocalizedMessage.of(DatabaseWarning.DUMP_SPANS_TIME, "shop/db-0"));
     }
 }

@@ -28,7 +28,7 @@ class AnnotationsTest {
     }
 
     private static LocalizedMessage skipped(AnnotationMessage reason, Object... arguments) {
-        return LocalizedMessage.of(AnnotationMessage.HOOKS_SKIPPED, LocalizedMessage.of(reason, arguments));
+        return LocalizedMessage.of(HookWarning.HOOKS_SKIPPED, LocalizedMessage.of(reason, arguments));
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class AnnotationsTest {
                 .containsExactly(LocalizedMessage.of(AnnotationMessage.HOOK_PRE, "shop/db-0", "mysql", "db"));
         assertThat(BackupHooks.plan(pods, false))
                 .isEqualTo(new BackupHooks.Plan(
-                        List.of(), List.of(LocalizedMessage.of(AnnotationMessage.HOOKS_NOT_ALLOWED, "shop/db-0"))));
+                        List.of(), List.of(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, "shop/db-0"))));
         assertThat(BackupHooks.plan(List.of(pod(PRE, "x", Hook.PRE_PREFIX + "container", "gone")), true)
                         .warnings())
                 .containsExactly(skipped(
@@ -129,8 +129,7 @@ class AnnotationsTest {
 
         RestoreHooks.Plan plan = RestoreHooks.plan(KubeObject.of(set), true);
         assertThat(plan.hook()).contains(LocalizedMessage.of(AnnotationMessage.HOOK_RESTORE, "shop/db", "x", "db"));
-        assertThat(plan.warnings())
-                .containsExactly(LocalizedMessage.of(AnnotationMessage.HOOK_INIT_UNSUPPORTED, "shop/db"));
+        assertThat(plan.warnings()).containsExactly(LocalizedMessage.of(HookWarning.HOOK_INIT_UNSUPPORTED, "shop/db"));
         assertThat(RestoreHooks.plan(KubeObject.of(set), false).hook()).isEmpty();
     }
 

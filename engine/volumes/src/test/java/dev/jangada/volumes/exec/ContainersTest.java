@@ -34,6 +34,7 @@ import dev.jangada.settings.TrustedWriters;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.DatabaseDump;
 import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.database.DumpStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -253,7 +254,7 @@ class ContainersTest {
             assertThat(dump.warnings(OptionalLong.of(2 * dump.bytes()))).isEmpty();
             assertThat(dump.warnings(OptionalLong.of(2 * dump.bytes() + 1)))
                     .extracting(LocalizedMessage::message)
-                    .containsExactly(DatabaseMessage.DUMP_SHRANK);
+                    .containsExactly(DatabaseWarning.DUMP_SHRANK);
         }
     }
 
@@ -300,7 +301,7 @@ class ContainersTest {
         try (DumpStream dump = DumpStream.start(PodExec.of(cluster), container, List.of("/bin/echo", "data"))) {
             assertThat(dump.readAllBytes()).asString().isEqualTo("data\n");
             assertThat(dump.warnings(OptionalLong.empty()))
-                    .containsExactly(LocalizedMessage.of(DatabaseMessage.DUMP_END_NOT_CONFIRMED, "exec/app"));
+                    .containsExactly(LocalizedMessage.of(DatabaseWarning.DUMP_END_NOT_CONFIRMED, "exec/app"));
         }
         try (DumpStream dump = DumpStream.start(PodExec.of(cluster), container, List.of("/bin/false"))) {
             assertThatThrownBy(dump::readAllBytes).satisfies(hasProblem(DatabaseMessage.DUMP_FAILED));
@@ -372,7 +373,7 @@ class ContainersTest {
             assertThat(running.withHooks()).isFalse();
         }
         assertThat(log()).filteredOn("post"::equals).hasSize(2);
-        assertThat(warned()).containsExactly(AnnotationMessage.HOOK_FAILED, AnnotationMessage.HOOK_POST_FAILED);
+        assertThat(warned()).containsExactly(HookWarning.HOOK_FAILED, HookWarning.HOOK_POST_FAILED);
 
         // The pre hook is still running and may yet take its lock, so the next backup repeats the post hook.
         hooks(cluster).finishPending(warnings::add);
@@ -404,7 +405,7 @@ class ContainersTest {
 
         hooks(cluster).finishPending(warnings::add);
         assertThat(log()).containsExactly("pre", "post");
-        assertThat(warned()).containsExactly(AnnotationMessage.HOOK_PENDING, AnnotationMessage.HOOK_RAN_LATE);
+        assertThat(warned()).containsExactly(HookWarning.HOOK_PENDING, HookWarning.HOOK_RAN_LATE);
     }
 
     @Test
@@ -422,7 +423,7 @@ class ContainersTest {
 
         new BackupHooks(cluster, false, journal, this::connect).finishPending(warnings::add);
         assertThat(log()).containsExactly("pre", "post");
-        assertThat(warned()).containsExactly(AnnotationMessage.HOOK_RAN_LATE);
+        assertThat(warned()).containsExactly(HookWarning.HOOK_RAN_LATE);
         assertThat(PendingHook.files(journal)).containsExactly(other.file());
     }
 
@@ -440,7 +441,7 @@ class ContainersTest {
         assertThat(log()).isEmpty();
         assertThat(warnings)
                 .containsExactly(LocalizedMessage.of(
-                        AnnotationMessage.HOOKS_SKIPPED,
+                        HookWarning.HOOKS_SKIPPED,
                         LocalizedMessage.of(AnnotationMessage.HOOK_FREEZE_REFUSED, "exec/app")));
 
         try (var _ = hooks(cluster).begin(withHooks(": fsfreeze -f /own", "", "3m", ""), warnings::add)) {

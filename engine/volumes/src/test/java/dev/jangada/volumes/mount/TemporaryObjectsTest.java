@@ -315,7 +315,7 @@ class TemporaryObjectsTest {
             assertThat(Leftovers.remove(new VolumeApi(through), state, VolumeApi.in("timeless"), warnings::add))
                     .isZero();
         }
-        assertThat(warnings).extracting(Problem::message).containsExactly(MountMessage.LEFTOVERS_UNKNOWN);
+        assertThat(warnings).extracting(Problem::message).containsExactly(MountWarning.LEFTOVERS_UNKNOWN);
         api.delete(VolumeApi.PVC, claim);
     }
 

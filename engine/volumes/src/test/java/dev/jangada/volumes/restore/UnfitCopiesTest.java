@@ -81,7 +81,7 @@ final class UnfitCopiesTest {
             db:PostgreSQL:1 standby:PostgreSQL:2:@a,                                  STANDBY_AHEAD
             db-0:etcd:1 db-1:etcd:2:@a,                                               MEMBERS_APART
             """)
-    void warnings(String volumes, @Nullable VolumeRestoreMessage expected) {
+    void warnings(String volumes, @Nullable VolumeRestoreWarning expected) {
         assertThat(UnfitCopies.of(
                         Stream.of(volumes.split(" ")).map(UnfitCopiesTest::part).toList()))
                 .map(LocalizedMessage::message)

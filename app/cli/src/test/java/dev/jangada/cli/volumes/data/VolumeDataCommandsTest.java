@@ -22,7 +22,7 @@ import dev.jangada.repository.check.ScrubPosition;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.mount.VolumeApi;
-import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -358,7 +358,7 @@ class VolumeDataCommandsTest {
 
     @Test
     void statusLeadsToTheAdviceForAnUnprotectedDatabase() {
-        var why = new Remark(PauseMessage.NOT_PAUSED.code(), "The pause is too long.", "A pausa é longa demais.");
+        var why = new Remark(PauseWarning.NOT_PAUSED.code(), "The pause is too long.", "A pausa é longa demais.");
         new StoredVolumes(fixture)
                 .backUp(
                         NOW.minus(Duration.ofHours(1)),

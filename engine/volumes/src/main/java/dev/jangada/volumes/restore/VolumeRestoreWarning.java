@@ -1,0 +1,38 @@
+package dev.jangada.volumes.restore;
+
+import dev.jangada.problem.Warning;
+
+/** What restores of volume data warn of. */
+public enum VolumeRestoreWarning implements Warning {
+    PART_OF_DATABASE(Outcome.HELD_BACK),
+    ONLY_DUMP_IS_CONSISTENT(Outcome.HELD_BACK),
+    /** An empty volume makes only some servers clone their primary. */
+    STANDBY_AHEAD(Outcome.HELD_BACK),
+    /** Each chart and operator has its own way to do that. */
+    GALERA_NEEDS_BOOTSTRAP(Outcome.HELD_BACK),
+    /** That is the safe order: the primary has all data. */
+    STANDBY_BEHIND(Outcome.NOTED),
+    /** Each copy is consistent, and members are made to catch up. */
+    MEMBERS_APART(Outcome.NOTED),
+    /** Only the application knows whether its rows refer to these files. */
+    FILES_BEHIND(Outcome.NOTED),
+    /** The storage decides that. The restore fails if an owner has lost access. */
+    OWNER_NOT_KEPT(Outcome.NOTED),
+    /** The storage decides that. */
+    METADATA_NOT_KEPT(Outcome.NOTED),
+    /** Sockets and devices have no data. */
+    ENTRIES_NOT_CREATED(Outcome.NOTED),
+    /** It does not affect the restore. */
+    NO_BACKUP_FOR_RECORD(Outcome.NOTED);
+
+    private final Outcome outcome;
+
+    VolumeRestoreWarning(Outcome outcome) {
+        this.outcome = outcome;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return outcome;
+    }
+}
