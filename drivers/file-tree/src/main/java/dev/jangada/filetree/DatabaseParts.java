@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -123,6 +124,15 @@ public final class DatabaseParts {
                 .anyMatch(role -> role.kind == DatabaseKind.SQLITE
                         ? isSqlite(tree, stored(role.sign))
                         : tree.find(stored(role.sign)).isPresent());
+    }
+
+    /** The database of which a path of a backup is only a part. SQLite does not count, because its journals are restored with it. */
+    public static Optional<DatabaseKind> serverOf(StoredTree tree, TreePath path) {
+        return roles(path).stream()
+                .filter(role -> role.kind != DatabaseKind.SQLITE
+                        && tree.find(stored(role.sign)).isPresent())
+                .map(Role::kind)
+                .findFirst();
     }
 
     /** Whether a path of a backup is an SQLite database. */

@@ -78,7 +78,9 @@ final class ApplicationsTest {
         var _ = node.shell("systemctl stop writer");
         etcdctl(0, "del", "order/1");
 
-        assertThat(trial.succeeds("volumes", "restore", "store/data-etcd-1", "--from=backup:latest", "--yes"))
+        trial.exits(5, "volumes", "restore", "store/data-etcd-1", "--from=backup:latest", "--yes");
+        assertThat(trial.succeeds(
+                        "volumes", "restore", "store/data-etcd-1", "--from=backup:latest", "--yes", "--force"))
                 .containsIgnoringWhitespaces("The other replicas", "--workload statefulset/etcd -n store");
         assertThat(orders()).containsOnly("");
 

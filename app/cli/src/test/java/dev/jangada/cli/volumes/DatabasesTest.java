@@ -96,7 +96,7 @@ final class DatabasesTest {
 
     /** Replaces the section {@code volumes}. */
     private void volumes(String keys) throws IOException {
-        Files.writeString(settings, afterSetup.replaceFirst("(?m)^volumes:\n( +.*\n)+", "volumes: {" + keys + "}\n"));
+        Files.writeString(settings, afterSetup.replaceFirst("(?m)^volumes:.*\n( +.*\n)*", "volumes: {" + keys + "}\n"));
     }
 
     private Map<String, JsonNode> backup() {
@@ -264,11 +264,19 @@ final class DatabasesTest {
                         "postgres-0",
                         "PGPASSWORD=$POSTGRES_PASSWORD psql -Atc 'SELECT count(*) FROM pg_replication_slots'"))
                 .isEqualTo("0\n");
-        assertThat(trial.restore("--namespace-mapping=bank=large"))
+        assertThat(trial.restore("--namespace-mapping=bank=large", "--force"))
                 .contains("jangada volumes load bank/mariadb-0.pod", "jangada volumes load bank/mongodb-0.pod")
                 .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod, bank/mongodb-0.pod");
+        trial.exits(5, "volumes", "restore", "data-mariadb-0", "-n", BANK, "--from=backup:latest", "--dry-run");
         assertThat(trial.succeeds(
-                        "volumes", "restore", "data-mariadb-0", "-n", BANK, "--from=backup:latest", "--dry-run"))
+                        "volumes",
+                        "restore",
+                        "data-mariadb-0",
+                        "-n",
+                        BANK,
+                        "--from=backup:latest",
+                        "--dry-run",
+                        "--force"))
                 .containsIgnoringWhitespaces("which a restore does not load: bank/mariadb-0.pod.");
         assertThat(backups.run("volumes", "load", "bank/mariadb-0.pod", "--yes").err())
                 .containsIgnoringWhitespaces("Other clients are connected");

@@ -1,5 +1,7 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.filetree.DatabaseParts;
+import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
@@ -21,6 +23,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
@@ -91,7 +94,8 @@ final class OverwriteDraft {
                         VolumeRestoreMessage.REPLICAS_LACK_BACKUP,
                         workload.key().path(),
                         MissingVolumes.some(lacking),
-                        command(stored));
+                        command(Stream.concat(stored.stream(), Stream.of("--force"))
+                                .toList()));
             }
         }
         note(RestoreMessage.DATA_SET_INCOMPLETE, all.stream().filter(pvc -> !stored.contains(pvc)));
@@ -139,6 +143,7 @@ final class OverwriteDraft {
                 .ifPresent(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
         if (!isForced) {
             requireNoFlaws();
+            requireWholeDatabases();
         }
         VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
         noteOlderThan(newest);
@@ -163,9 +168,34 @@ final class OverwriteDraft {
                 // The files that are named exist, whatever else the copy lacks.
                 .filter(one -> first.data().paths().isEmpty() || !one.is(SourceWarning.VOLUME_DATA_HELD))
                 .findFirst();
-        if (flaw.isEmpty()) {
-            return;
+        if (flaw.isPresent()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    SourceMessage.BAD_DATA_REFUSED,
+                    MissingVolumes.some(
+                            flaws.keySet().stream().map(VolumeName::toString).toList()),
+                    flaw.get(),
+                    forcedCommand());
         }
+    }
+
+    private void requireWholeDatabases() {
+        VolumeBackup backup = backups.getFirst();
+        for (String path : overwrites.getFirst().data().paths()) {
+            DatabaseParts.serverOf(volumes.store().content(backup).files(), TreePath.of(path))
+                    .ifPresent(kind -> {
+                        throw new Problem(
+                                ExitCode.REFUSED,
+                                VolumeRestoreWarning.PART_OF_DATABASE,
+                                path,
+                                kind.title(),
+                                forcedCommand());
+                    });
+        }
+    }
+
+    private String forcedCommand() {
+        Overwrite first = overwrites.getFirst();
         var words = new ArrayList<String>();
         overwrites.forEach(each -> words.add(each.to().name()));
         if (!first.from().equals(first.to())) {
@@ -176,13 +206,7 @@ final class OverwriteDraft {
             words.add("--no-undo");
         }
         words.add("--force");
-        throw new Problem(
-                ExitCode.REFUSED,
-                SourceMessage.BAD_DATA_REFUSED,
-                MissingVolumes.some(
-                        flaws.keySet().stream().map(VolumeName::toString).toList()),
-                flaw.get(),
-                command(words));
+        return command(words);
     }
 
     private void noteOlderThan(VolumeBackup newest) {
@@ -206,15 +230,27 @@ final class OverwriteDraft {
                 .filter(pvc -> volumes.find(new VolumeName(namespace, pvc)).isEmpty())
                 .toList();
         String name = workload.key().path();
-        if (!lacking.isEmpty()) {
-            notes.add(Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, MissingVolumes.some(lacking)));
-        } else if (!others.isEmpty()) {
-            notes.add(Reason.of(
-                    RestoreMessage.DATA_OTHER_REPLICAS,
-                    name,
-                    MissingVolumes.some(others),
-                    command(List.of("--workload", "statefulset/" + workload.name()))));
+        if (others.isEmpty()) {
+            return;
         }
+        Reason note = lacking.isEmpty()
+                ? Reason.of(
+                        RestoreMessage.DATA_OTHER_REPLICAS,
+                        name,
+                        MissingVolumes.some(others),
+                        command(List.of("--workload", "statefulset/" + workload.name())))
+                : Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, MissingVolumes.some(lacking));
+        // Single files beside no database are not what replicas exchange.
+        boolean isReplicated = overwrites.getFirst().data().paths().isEmpty()
+                || backups.getFirst().summary().database().isPresent();
+        if (isReplicated && !isForced) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    VolumeRestoreWarning.LONE_REPLICA,
+                    note.toProblem(ExitCode.REFUSED),
+                    forcedCommand());
+        }
+        notes.add(note);
     }
 
     private String command(List<String> what) {

@@ -1,6 +1,5 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
@@ -18,7 +17,6 @@ import dev.jangada.repository.lock.RepositoryLock;
 import dev.jangada.volumes.restore.DatabasePaths;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
-import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeName;
@@ -153,14 +151,6 @@ public record RestoreVolume(
         for (String path : paths) {
             var _ = volumes.requirePath(backup, path, list);
         }
-        backup.summary()
-                .database()
-                .filter(product -> !paths.isEmpty() && !product.equals(DatabaseKind.SQLITE.title()))
-                .ifPresent(product -> warn.accept(new Problem(
-                        ExitCode.DONE,
-                        VolumeRestoreWarning.PART_OF_DATABASE,
-                        backup.name().toString(),
-                        product)));
         return backup;
     }
 

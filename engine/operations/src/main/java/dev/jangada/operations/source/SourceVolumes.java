@@ -21,6 +21,9 @@ import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.restore.NeededDumps;
+import dev.jangada.volumes.restore.UnfitCopies;
+import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -34,6 +37,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -224,13 +228,20 @@ public record SourceVolumes(
         return warnings;
     }
 
-    /** Which of some volume backups are known to be damaged, to have failed a drill, to lack data or not to protect their database. Each reason names a better copy. */
+    /** Which of some volume backups are known to be damaged, to have failed a drill, to lack data, or to give no working database if they are restored together. Each reason names a remedy. */
     public Map<VolumeName, List<Problem>> flaws(Collection<VolumeBackup> volumes) {
         OpenDamage known = OpenDamage.read(repository);
         var holds = new VolumeHolds(catalog.all(), List.of());
         Map<VolumeName, List<Problem>> drills =
                 failures().map(failures -> failures.ofWorkloads(all().values())).orElse(Map.of());
         var flaws = new TreeMap<VolumeName, List<Problem>>();
+        var unfit = new HashMap<VolumeName, Problem>();
+        UnfitCopies.find(store, volumes).stream()
+                .filter(UnfitCopies.Finding::isFlaw)
+                .forEach(finding -> {
+                    var problem = new Problem(null, ExitCode.DONE, finding.message());
+                    finding.volumes().forEach(name -> unfit.put(name, problem));
+                });
         for (VolumeBackup volume : volumes) {
             var warnings = new ArrayList<>(drills.getOrDefault(volume.name(), List.of()));
             if (known.has(LossKind.VOLUME_BACKUP, volume.id())) {
@@ -259,6 +270,15 @@ public record SourceVolumes(
                                     new ByteSize.Argument(hold.bytes()),
                                     good.name().toString(),
                                     sourceOf(good).toString()))));
+            new NeededDumps(store, catalog)
+                    .insteadOf(volume)
+                    .ifPresent(dump -> warnings.add(new Problem(
+                            ExitCode.DONE,
+                            VolumeRestoreWarning.ONLY_DUMP_IS_CONSISTENT,
+                            volume.name().toString(),
+                            dump.name().toString(),
+                            sourceOf(dump).toString())));
+            Optional.ofNullable(unfit.get(volume.name())).ifPresent(warnings::add);
             if (!warnings.isEmpty()) {
                 flaws.put(volume.name(), warnings);
             }

@@ -4,15 +4,21 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Warning;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +38,7 @@ public final class UnfitCopies {
     private static final int MAX_DIRECTORIES = 50;
 
     private static final String GALERA_FILE = "grastate[.]dat";
+    private static final Pattern MAY_BOOTSTRAP = Pattern.compile("safe_to_bootstrap: *1");
 
     /**
      * One of the restored volumes.
@@ -82,29 +89,67 @@ public final class UnfitCopies {
 
     private UnfitCopies() {}
 
-    /** The warnings for volumes that are restored at once. */
+    /** What is wrong with some volumes of a namespace, or may be. */
+    public record Finding(VolumeRestoreWarning warning, SortedSet<VolumeName> volumes) {
+
+        public LocalizedMessage message() {
+            return LocalizedMessage.of(
+                    warning, volumes.stream().map(VolumeName::toString).collect(Collectors.joining(", ")));
+        }
+
+        /** Whether the database would not work if it started on them. */
+        public boolean isFlaw() {
+            return warning.outcome() == Warning.Outcome.HELD_BACK;
+        }
+    }
+
+    /** The warnings that are only noted, for volumes that are restored at once. */
     public static List<LocalizedMessage> warnings(VolumeStore store, List<VolumeBackup> backups) {
-        var warnings = new ArrayList<LocalizedMessage>();
+        return find(store, backups).stream()
+                .filter(finding -> !finding.isFlaw())
+                .map(Finding::message)
+                .toList();
+    }
+
+    /** All findings for volumes that are restored at once. */
+    public static List<Finding> find(VolumeStore store, Collection<VolumeBackup> backups) {
+        var findings = new ArrayList<Finding>();
         for (List<VolumeBackup> namespace : backups.stream()
+                .filter(VolumeBackup::hasFiles)
                 .collect(Collectors.groupingBy(backup -> backup.name().namespace(), TreeMap::new, Collectors.toList()))
                 .values()) {
             if (namespace.size() > 1
                     && namespace.stream()
                             .anyMatch(backup -> backup.summary().database().isPresent())) {
-                List<String> galera = namespace.stream()
-                        .filter(backup -> has(store, backup, DatabaseKind.MYSQL, GALERA_FILE))
-                        .map(backup -> backup.name().toString())
-                        .toList();
-                if (!galera.isEmpty()) {
-                    warnings.add(LocalizedMessage.of(
-                            VolumeRestoreWarning.GALERA_NEEDS_BOOTSTRAP, String.join(", ", galera)));
-                }
-                warnings.addAll(of(namespace.stream()
+                galera(store, namespace).ifPresent(findings::add);
+                findings.addAll(of(namespace.stream()
                         .flatMap(backup -> part(store, backup).stream())
                         .toList()));
             }
         }
-        return warnings;
+        return findings;
+    }
+
+    /** Members wait for each other, unless one was the last to stop. A single one joins those that have survived. */
+    private static Optional<Finding> galera(VolumeStore store, List<VolumeBackup> namespace) {
+        var states = new TreeMap<VolumeName, String>();
+        for (VolumeBackup backup : namespace) {
+            if (backup.summary().database().equals(Optional.of(DatabaseKind.MYSQL.title()))) {
+                locate(store, backup, GALERA_FILE)
+                        .ifPresent(path -> states.put(backup.name(), head(store, backup, path)));
+            }
+        }
+        return states.size() > 1 && states.values().stream().noneMatch(MAY_BOOTSTRAP.asPredicate())
+                ? Optional.of(new Finding(VolumeRestoreWarning.GALERA_NEEDS_BOOTSTRAP, states.navigableKeySet()))
+                : Optional.empty();
+    }
+
+    private static String head(VolumeStore store, VolumeBackup backup, String path) {
+        try (InputStream in = store.content(backup).files().read(path)) {
+            return new String(in.readNBytes(1024), StandardCharsets.ISO_8859_1);
+        } catch (IOException | Problem reportedByTheRestore) {
+            return "";
+        }
     }
 
     /** Empty if no Pod used it. */
@@ -129,14 +174,14 @@ public final class UnfitCopies {
     }
 
     /** The warnings for the volumes of one namespace. */
-    static List<LocalizedMessage> of(List<Part> parts) {
+    static List<Finding> of(List<Part> parts) {
         Set<String> standbys =
                 parts.stream().filter(Part::isStandby).map(Part::pod).collect(Collectors.toSet());
         List<Part> servers =
                 parts.stream().filter(part -> part.server().isPresent()).toList();
         List<Part> primaries =
                 servers.stream().filter(part -> !standbys.contains(part.pod())).toList();
-        var found = new EnumMap<VolumeRestoreWarning, SortedSet<String>>(VolumeRestoreWarning.class);
+        var found = new EnumMap<VolumeRestoreWarning, SortedSet<VolumeName>>(VolumeRestoreWarning.class);
         for (Part part : parts) {
             List<Part> apart = part.relatedAmong(primaries).stream()
                     .filter(part::isApartFrom)
@@ -144,8 +189,8 @@ public final class UnfitCopies {
             List<Part> peers = apart.stream()
                     .filter(other -> other.server().equals(part.server()))
                     .toList();
-            Consumer<VolumeRestoreWarning> note = message ->
-                    found.computeIfAbsent(message, _ -> new TreeSet<>()).add(part.name());
+            Consumer<VolumeRestoreWarning> note = message -> found.computeIfAbsent(message, _ -> new TreeSet<>())
+                    .add(part.summary().name());
             if (standbys.contains(part.pod())) {
                 // Others, such as Redis, copy all data again by themselves.
                 if (!peers.isEmpty()
@@ -169,7 +214,7 @@ public final class UnfitCopies {
             }
         }
         return found.entrySet().stream()
-                .map(each -> LocalizedMessage.of(each.getKey(), String.join(", ", each.getValue())))
+                .map(each -> new Finding(each.getKey(), each.getValue()))
                 .toList();
     }
 
@@ -179,6 +224,10 @@ public final class UnfitCopies {
     }
 
     private static boolean has(VolumeStore store, VolumeBackup backup, String names) {
+        return locate(store, backup, names).isPresent();
+    }
+
+    private static Optional<String> locate(VolumeStore store, VolumeBackup backup, String names) {
         try {
             StoredTree files = store.content(backup).files();
             Pattern wanted = Pattern.compile(names);
@@ -188,15 +237,15 @@ public final class UnfitCopies {
                 String directory = directories.get(i);
                 files.list(directory, node -> {
                     if (wanted.matcher(node.name()).matches()) {
-                        found.add(node.name());
+                        found.add(directory + "/" + node.name());
                     } else if (node.type() == NodeType.DIRECTORY && directories.size() < MAX_DIRECTORIES) {
                         directories.add(directory + "/" + node.name());
                     }
                 });
             }
-            return !found.isEmpty();
+            return found.stream().findFirst();
         } catch (Problem reportedByTheRestore) {
-            return false;
+            return Optional.empty();
         }
     }
 }

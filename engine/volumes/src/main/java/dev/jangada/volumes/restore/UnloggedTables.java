@@ -16,7 +16,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.DatabaseMessage;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.Pods;
-import dev.jangada.volumes.store.PodConstraints;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
@@ -37,18 +36,6 @@ public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalo
     private static final Backoff POLLING =
             Backoff.doubling(Duration.ofMillis(500), Duration.ofSeconds(5)).withLimit(START_TIMEOUT);
 
-    /** The dump that belongs to the backup of a volume. */
-    public static Optional<VolumeBackup> dumpOf(VolumeStore store, VolumeCatalog catalog, VolumeBackup files) {
-        return catalog.all().stream()
-                .filter(dump -> dump.summary().isOfUnloggedTables() && dump.makesUpFor(files))
-                .filter(dump -> store.record(files)
-                        .pod()
-                        .map(PodConstraints::pod)
-                        .equals(Optional.of(
-                                store.record(dump).dumps().getFirst().pod())))
-                .findFirst();
-    }
-
     /**
      * Loads the dumps that belong to restored volumes, except where the workload is stopped.
      *
@@ -60,7 +47,8 @@ public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalo
         var loaded = new HashSet<VolumeBackup>();
         restored.forEach((pvc, files) -> {
             try {
-                dumpOf(store, catalog, NodeVolumes.require(catalog, files))
+                new NeededDumps(store, catalog)
+                        .ofUnloggedTables(NodeVolumes.require(catalog, files))
                         .filter(dump -> !VolumeUsers.of(cluster, pvc).running().isEmpty() && loaded.add(dump))
                         .ifPresent(dump -> load(LoadableDump.of(store, dump).orElseThrow(), pvc));
             } catch (Problem problem) {

@@ -4,6 +4,7 @@ import dev.jangada.problem.Warning;
 
 /** What restores of volume data warn of. */
 public enum VolumeRestoreWarning implements Warning {
+    LONE_REPLICA(Outcome.HELD_BACK),
     PART_OF_DATABASE(Outcome.HELD_BACK),
     ONLY_DUMP_IS_CONSISTENT(Outcome.HELD_BACK),
     /** An empty volume makes only some servers clone their primary. */

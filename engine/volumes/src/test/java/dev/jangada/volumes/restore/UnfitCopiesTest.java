@@ -2,7 +2,6 @@ package dev.jangada.volumes.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
@@ -84,7 +83,7 @@ final class UnfitCopiesTest {
     void warnings(String volumes, @Nullable VolumeRestoreWarning expected) {
         assertThat(UnfitCopies.of(
                         Stream.of(volumes.split(" ")).map(UnfitCopiesTest::part).toList()))
-                .map(LocalizedMessage::message)
+                .map(UnfitCopies.Finding::warning)
                 .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
     }
 }

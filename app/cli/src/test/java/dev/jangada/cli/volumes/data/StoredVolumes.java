@@ -46,7 +46,7 @@ import java.util.OptionalLong;
 /**
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
- * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on.
+ * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on. Those that begin with {@code galera} are paused members of a Galera cluster, which {@code galera-last} may bootstrap.
  */
 public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
@@ -180,8 +180,10 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
             List<Remark> warnings,
             boolean hasBuiltInDump) {
         boolean isDump = name.name().contains(".");
-        Optional<String> database =
-                Optional.of("MongoDB").filter(_ -> name.name().matches("mongo|.*\\.pod"));
+        boolean isGalera = name.name().startsWith("galera");
+        Optional<String> database = Optional.of("MongoDB")
+                .filter(_ -> name.name().matches("mongo|.*\\.pod"))
+                .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera));
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
         var file = new NodeAttributes(0640, started, started, started, 999, 2000, "", "");
@@ -194,6 +196,15 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
             } else {
                 try (DirectoryWriter data =
                         writer.root().directory(VolumeContent.DATA, NodeAttributes.of(0755, started))) {
+                    if (isGalera) {
+                        data.file(
+                                "grastate.dat",
+                                file,
+                                ("seqno: -1\nsafe_to_bootstrap: " + (name.name().equals("galera-last") ? 1 : 0))
+                                        .getBytes(StandardCharsets.UTF_8));
+                        data.file("ibdata1", file, LOGO);
+                        data.file("ib_logfile0", file, LOGO);
+                    }
                     data.file("motd.txt", file, motd);
                     data.symlink("link\033[2J", NodeAttributes.of(0777, started), "/etc/passwd");
                     try (DirectoryWriter media = data.directory("media", NodeAttributes.of(02775, started))) {

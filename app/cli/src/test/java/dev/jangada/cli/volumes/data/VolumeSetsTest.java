@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +38,9 @@ class VolumeSetsTest {
 
     private static final String NAMESPACE = """
         {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}""";
+    private static final String PV = """
+                {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
+                 "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""";
     private static final String PVC = """
         {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
          "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
@@ -57,9 +62,7 @@ class VolumeSetsTest {
         cluster = ControlPlane.start();
         var objects = new ArrayList<>(List.of(NAMESPACE));
         for (String name : List.of("cache", "data-db-0", "data-db-1", "data-db-read-0", "pages", "uploads")) {
-            objects.add("""
-                {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
-                 "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""".formatted(name));
+            objects.add(PV.formatted(name));
             objects.add(PVC.formatted(name));
         }
         objects.add(WORKLOAD.formatted("StatefulSet", "db", "store", TEMPLATE, "cache"));
@@ -112,7 +115,7 @@ class VolumeSetsTest {
         --release=store                 | data-db-0 data-db-1 uploads                      | are replaced
         --all                           | data-db-0 data-db-1 data-db-read-0 uploads       | lacks them: cache, pages
         pvc/pages shop/uploads pages    | pages uploads                                    | may not fit together
-        data-db-1                       | data-db-1                                        | volumes restore --workload statefulset/db -n shop
+        data-db-1 --force               | data-db-1                                         | volumes restore --workload statefulset/db -n shop
         """)
     void thePlanHasTheVolumesOfTheSet(String words, String pvcs, String text) {
         String plan = plan("latest", words).out();
@@ -206,6 +209,43 @@ class VolumeSetsTest {
     }
 
     @Test
+    void whatGivesNoWorkingDatabaseOverwritesNothingWithoutForce(@TempDir Path folder) throws IOException {
+        cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", "bank")));
+        List<String> names = List.of("galera-0", "galera-1", "galera-last", "mongo");
+        for (String name : names) {
+            cluster.apply(BackupFixture.json(PV.formatted(name)));
+            cluster.apply(BackupFixture.json(PVC.formatted(name).replace("shop", "bank")));
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(Instant.now().minus(Duration.ofHours(2)), List.of("bank/mongo", "bank/db-0.pod"), List.of());
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                List.of("bank/galera-0", "bank/galera-1", "bank/galera-last"),
+                List.of());
+        cluster.kubectl("wait", "pvc", "--all", "-n", "bank", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
+        Function<String, CliResult> plan = words ->
+                own.fixture().run(("volumes restore -n bank --dry-run --from=backup:latest " + words).split(" "));
+
+        Map.of(
+                        "galera-0 galera-1", "set safe_to_bootstrap to 1",
+                        "galera-0 --path=ib_logfile0", "is a part of a MySQL/MariaDB database",
+                        "mongo", "jangada volumes load bank/db-0.pod --from backup:")
+                .forEach((words, reason) -> {
+                    CliResult refused = plan.apply(words);
+                    assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+                    assertThat(refused.err()).containsIgnoringWhitespaces(reason, words + " --force");
+                    assertThat(plan.apply(words + " --force").out()).contains("bank/");
+                });
+        for (String words : List.of("galera-0", "galera-0 galera-last", "galera-0 --path=motd.txt")) {
+            assertThat(plan.apply(words).out())
+                    .as(words)
+                    .contains("bank/galera-0")
+                    .doesNotContain("bootstrap");
+        }
+    }
+
+    @Test
     void aMissingPackIsFoundBeforeAnythingIsChanged(@TempDir Path folder) throws IOException {
         var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         own.fixture().init();
@@ -240,12 +280,21 @@ class VolumeSetsTest {
     }
 
     @Test
-    void someReplicasAreRestoredOnlyByTheirNames() {
+    void someReplicasAreRestoredOnlyByTheirNamesAndWithForce() {
         CliResult refused = plan(withOneReplica, "--workload=db");
 
         assertThat(refused.code()).isEqualTo(5);
-        assertThat(refused.err()).containsIgnoringWhitespaces("lacks data-db-1", "volumes restore data-db-0 -n shop");
+        assertThat(refused.err())
+                .containsIgnoringWhitespaces("lacks data-db-1", "volumes restore data-db-0 --force -n shop");
         assertThat(plan(withTheOtherReplica, "--all").err()).containsIgnoringWhitespaces("lacks data-db-0");
-        assertThat(plan(withOneReplica, "data-db-0").out()).containsIgnoringWhitespaces("this backup lacks data-db-1");
+        CliResult alone = plan("latest", "data-db-1");
+        assertThat(alone.code()).isEqualTo(5);
+        assertThat(alone.err())
+                .containsIgnoringWhitespaces(
+                        "volumes restore --workload statefulset/db -n shop",
+                        "volumes restore data-db-1 --force -n shop");
+        assertThat(plan(withOneReplica, "data-db-0").code()).isEqualTo(5);
+        assertThat(plan(withOneReplica, "data-db-0 --force").out())
+                .containsIgnoringWhitespaces("this backup lacks data-db-1");
     }
 }
