@@ -136,10 +136,20 @@ final class PlanOptions {
     /** From {@link ApplyOptions}: {@code restore plan} has an option of that name for its file. */
     boolean force;
 
-    /** Restores workloads stopped, unless the user has asked otherwise. */
-    void stopByDefault() {
+    private boolean rehearsal;
+
+    /**
+     * Sets the defaults of a rehearsal, whose objects have the Secrets and the disks of production.
+     *
+     * @param choseVolumes whether the user has given {@code --volumes}
+     */
+    void rehearse(boolean choseVolumes) {
+        rehearsal = true;
         if (stopped == null) {
             stopped = true;
+        }
+        if (!choseVolumes) {
+            volumes = VolumePolicy.PROVISION;
         }
     }
 
@@ -160,6 +170,7 @@ final class PlanOptions {
         flags.put(RestoreFlag.IGNORE_WEBHOOKS, ignoreWebhooks);
         flags.put(RestoreFlag.STOPPED, Boolean.TRUE.equals(stopped));
         flags.put(RestoreFlag.FORCE, force);
+        flags.put(RestoreFlag.REHEARSAL, rehearsal);
         flags.values().removeIf(isOn -> !isOn);
         return flags.keySet();
     }

@@ -107,8 +107,7 @@ public final class RestoreCommand implements Callable<Integer> {
         SourceName to = apply.cluster().orElse(SourceName.Live.CURRENT);
         plan.force = apply.force;
         if (rehearsal) {
-            // The workloads have the Secrets of production, and may reach its databases.
-            plan.stopByDefault();
+            plan.rehearse(spec.commandLine().getParseResult().hasMatchedOption("--volumes"));
         }
         return RestoreRun.plan(jangada, required(from), to, repository, selection, objects, plan);
     }

@@ -90,7 +90,7 @@ final class RestoreJson implements RestoreOutput {
 
     /** The counts of the plan say it. */
     @Override
-    public void nothingToDo(long impossible) {}
+    public void nothingToDo(PlanHeader header) {}
 
     @Override
     public void report(RestoreReport report, Optional<Effort> effort, ReadinessResult readiness) {

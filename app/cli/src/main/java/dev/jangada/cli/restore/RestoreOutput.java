@@ -3,6 +3,7 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.common.Progress;
+import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.operations.restore.ReadinessResult;
 import java.io.IOException;
@@ -51,10 +52,8 @@ interface RestoreOutput extends AutoCloseable {
 
     /**
      * Says that nothing will be done.
-     *
-     * @param impossible how many objects cannot be restored
      */
-    void nothingToDo(long impossible);
+    void nothingToDo(PlanHeader header);
 
     /** Shows what was done, and whether it works. */
     void report(RestoreReport report, Optional<Effort> effort, ReadinessResult readiness);

@@ -11,7 +11,6 @@ import dev.jangada.cli.common.SelectionOptions;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
@@ -150,14 +149,16 @@ record RestoreRun(
     }
 
     /** Plans to start what a restore has left stopped; empty if there is nothing to start. */
-    static Optional<RestoreRun> start(Jangada jangada, RestoreFolder done, Optional<SourceName.Live> to) {
+    static Optional<RestoreRun> start(
+            Jangada jangada, RestoreFolder done, Optional<SourceName.Live> to, boolean force) {
         SourceName.Live target = target(jangada, Plan.open(done.plan()).header(), to);
         return PlannedRestore.start(
                         jangada.globals().cluster().sources(),
                         restores(jangada),
                         done,
                         target,
-                        restores(jangada).create())
+                        restores(jangada).create(),
+                        force)
                 .map(planned -> ofItself(jangada, planned));
     }
 
@@ -261,7 +262,7 @@ record RestoreRun(
         try (RestoreOutput output = options.open(jangada, followUp)) {
             output.plan(this);
             if (!writes) {
-                output.nothingToDo(plan().header().count(Action.CANNOT));
+                output.nothingToDo(plan().header());
             }
         }
         // Some objects of a plan may be impossible to restore; if all are, there is no plan.
@@ -287,7 +288,7 @@ record RestoreRun(
             output.plan(this);
             PlanHeader header = plan().header();
             if (header.writes() == 0) {
-                output.nothingToDo(header.count(Action.CANNOT));
+                output.nothingToDo(header);
                 if (!restore.isWhole()) {
                     return ExitCode.INCOMPLETE.code();
                 }

@@ -19,7 +19,7 @@ final class RestoreStartCommand extends EarlierRestoreCommand {
     @Override
     public Integer call() throws IOException {
         RestoreFolder done = earlier("start");
-        Optional<RestoreRun> planned = RestoreRun.start(jangada, done, apply.cluster());
+        Optional<RestoreRun> planned = RestoreRun.start(jangada, done, apply.cluster(), apply.force);
         if (planned.isEmpty()) {
             jangada.terminal().note(ApplyMessage.NOTHING_TO_START, id);
             try (RestoreOutput _ = apply.output.open(jangada, FollowUpCommand.withoutRepository(jangada))) {

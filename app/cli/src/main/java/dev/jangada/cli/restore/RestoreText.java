@@ -2,6 +2,7 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.PlanHeader;
@@ -60,8 +61,13 @@ final class RestoreText implements RestoreOutput {
     }
 
     @Override
-    public void nothingToDo(long impossible) {
-        if (impossible == 0) {
+    public void nothingToDo(PlanHeader header) {
+        long impossible = header.count(Action.CANNOT);
+        if (header.hasNote(RestoreMessage.OBJECTS_HELD_BACK)) {
+            terminal.say(RestoreCommandMessage.RESTORE_ONLY_HELD_BACK);
+        } else if (impossible == 0 && !header.isWhole()) {
+            terminal.say(RestoreCommandMessage.RESTORE_NOTHING_WRITTEN);
+        } else if (impossible == 0) {
             terminal.say(
                     hasSkippedChanges
                             ? RestoreCommandMessage.RESTORE_ONLY_SKIPPED
@@ -122,7 +128,8 @@ final class RestoreText implements RestoreOutput {
                 .forEach(what -> terminal.say(RestoreCommandMessage.RESTORE_UNREAD, what));
         if (wrote(report)) {
             header.notes().stream()
-                    .filter(note -> note.message().concernsLaterUse())
+                    .filter(note ->
+                            note.message().concernsLaterUse() || note.message().leavesIncomplete())
                     .forEach(note -> terminal.say(RestoreCommandMessage.RESTORE_NOTE, note.in(terminal.locale())));
             DataText.printDumps(terminal, header.notes());
         }
@@ -206,8 +213,17 @@ final class RestoreText implements RestoreOutput {
         if (consequences.has(ConsequenceType.VOLUME_RESERVED)) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_REPORT, withRepository));
         }
-        if (consequences.leavesStopped()) {
+        boolean holdsBack = header.hasNote(RestoreMessage.OBJECTS_HELD_BACK);
+        if (consequences.leavesStopped() && !holdsBack) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withoutRepository));
+        }
+        if (holdsBack || consequences.holdsBack()) {
+            String stopped = header.notes().stream()
+                    .filter(note -> note.message() == RestoreMessage.STARTS)
+                    .map(note -> followUp.globals().followUp(note.arguments().getFirst()))
+                    .findFirst()
+                    .orElse(withoutRepository);
+            commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_FORCE, stopped));
         }
         if (wrote(report) && !consequences.rulesOutUndo()) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_UNDO, undoArguments(report)));

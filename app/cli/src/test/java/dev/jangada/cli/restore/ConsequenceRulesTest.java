@@ -232,7 +232,7 @@ class ConsequenceRulesTest {
                         all(definition(""), database(", annotations: {crossplane.io/external-name: prod}")),
                         all(definition(""), database("")),
                         copy,
-                        "operator-acts pg",
+                        "held-omitted pg",
                         "shared-external-resource pg prod"),
                 rule(
                         "a copy of an Ingress",
@@ -245,7 +245,8 @@ class ConsequenceRulesTest {
                         object("networking.k8s.io/v1", "Ingress", "web", "", "spec: {}"),
                         copy,
                         "shared-host web shop.example.org",
-                        "copy-tracked web store"),
+                        "held-omitted web",
+                        "copy-untracked web argocd.argoproj.io/tracking-id"),
                 rule(
                         "a CRD loses a field",
                         definition("a: {type: string}"),

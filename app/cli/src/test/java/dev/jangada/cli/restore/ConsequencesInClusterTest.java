@@ -328,7 +328,10 @@ class ConsequencesInClusterTest {
                 folder.resolve("node.yaml"),
                 "---\n{apiVersion: v1, kind: Node, metadata: {name: tainted}, spec: {taints: [{key: gpu, effect: NoExecute}]}}");
 
-        JsonNode restored = RestoreCli.tree(cli(namespace).run("--from", "dump:" + source, "--yes", "-o", "json"));
+        assertThat(cli(namespace).run("--from", "dump:" + source, "--yes").code())
+                .isEqualTo(5);
+        JsonNode restored =
+                RestoreCli.tree(cli(namespace).run("--from", "dump:" + source, "--yes", "--force", "-o", "json"));
         assertThat(named(restored, "pods-evicted"::equals)).containsExactly("evicted");
         Predicate<String> isDeleted = name -> api.get("/api/v1/namespaces/tainted/pods/" + name)
                 .path("metadata")

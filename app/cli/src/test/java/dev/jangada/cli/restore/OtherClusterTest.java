@@ -182,13 +182,17 @@ class OtherClusterTest {
         assertThat(run(copy.replace("1s --yes", "10m")).err())
                 .containsPattern("jangada restore resume \\S+ --wait-for-volumes=600s ");
 
-        copy += " --map service:shop=staging,host:example.org=staging.example.org";
-        assertThat(must(copy))
+        copy += " --map host:example.org=staging.example.org";
+        CliResult copied = run(copy);
+        assertThat(copied.code()).as(copied.out() + copied.err()).isEqualTo(3);
+        assertThat(kubectl(old, "get ingress -n staging -o=name")).isEmpty();
+        must("restore start --force --yes " + copied.out().replaceFirst("(?s).*restore start (\\S+).*", "$1"));
+        assertThat(copied.out())
                 .containsIgnoringWhitespaces(
                         "staging/web (metadata.annotations.example.com/auth-secret)",
                         "replaced in these fields",
                         "Secret staging/login (data.url)")
-                .doesNotContain("seem to name Services", "same host names");
+                .doesNotContain("still name Services", "same host names");
         assertThat(kubectl(old, "get secret/login -n staging -o=go-template={{.data.url|base64decode}}"))
                 .isEqualTo("postgres://app:hidden@db.staging/app");
 

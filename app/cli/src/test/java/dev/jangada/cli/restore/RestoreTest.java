@@ -104,13 +104,21 @@ class RestoreTest {
     @Order(3)
     void everythingComesBack() {
         CliResult ran = restore("--from", dump, "--yes");
-        assertThat(ran.code()).as("%s\n%s", ran.out(), ran.err()).isZero();
-        assertThat(ran.out()).contains("Done in ", "0 failed", "jangada restore undo ");
+        // The source cluster may still use its volumes.
+        assertThat(ran.code()).as("%s\n%s", ran.out(), ran.err()).isEqualTo(3);
+        assertThat(ran.out()).contains("0 failed");
+        CliResult started = restore(
+                "start", ran.out().replaceFirst("(?s).*restore start (\\S+) .*--force.*", "$1"), "--force", "--yes");
+        assertThat(started.code()).as("%s\n%s", started.out(), started.err()).isZero();
+        assertThat(started.out()).contains("Done in ", "0 failed", "jangada restore undo ");
         // Nodes are never created, and the API services of custom kinds are the server's.
         CliResult diff =
                 CliResult.jangada(target.kubeconfig(), "diff", dump, "live", "--exclude-kinds", "apiservices,nodes");
-        assertThat(diff.out()).contains("No differences");
-        assertThat(diff.code()).isZero();
+        assertThat(diff.out()).contains("0 added, 0 removed");
+        assertThat(diff.out().lines().filter(line -> line.startsWith(" ")))
+                .isNotEmpty()
+                .allMatch(line -> line.matches(
+                        " +spec.(persistentVolumeReclaimPolicy|deletionPolicy): .(Delete|Recycle). . .Retain."));
     }
 
     @Test

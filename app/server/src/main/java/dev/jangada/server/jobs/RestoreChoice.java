@@ -12,7 +12,6 @@ import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.Sanitizer;
-import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.operations.restore.RestoreArguments;
 import dev.jangada.operations.source.SourceName.StoredBackup;
@@ -177,7 +176,7 @@ public record RestoreChoice(
                 namespace,
                 "",
                 // The form has no field for mappings, and a copy must not write to the database of its original.
-                mapping().isEmpty() ? Mappings.NONE : new Mappings(Map.of(MappingType.SERVICE, mapping())));
+                Mappings.NONE);
     }
 
     private static Stream<String> words(String text) {

@@ -169,7 +169,7 @@ public final class RestoreJobs {
         start(
                 folder,
                 true,
-                job -> PlannedRestore.start(data.sources(), restores, done, SourceName.Live.CURRENT, folder)
+                job -> PlannedRestore.start(data.sources(), restores, done, SourceName.Live.CURRENT, folder, false)
                         .orElseThrow(() -> new Problem(ExitCode.REFUSED, ApplyMessage.NOTHING_TO_START, id))
                         .close());
         return folder.id();

@@ -103,7 +103,9 @@ public final class RestoreCheck implements AutoCloseable {
                         List.of(), webhookConverted.stream().map(Glob::of).toList()))
                 .and(RestoreFlag.SYSTEM_NAMESPACES)
                 .and(RestoreFlag.FINISHED_JOBS)
-                .and(RestoreFlag.IGNORE_WEBHOOKS);
+                .and(RestoreFlag.IGNORE_WEBHOOKS)
+                // Nothing runs in the control plane of a drill.
+                .and(RestoreFlag.FORCE);
         try {
             this.directory = UnfinishedDirectory.in(PrivateFiles.createDirectories(workFolder));
         } catch (IOException e) {

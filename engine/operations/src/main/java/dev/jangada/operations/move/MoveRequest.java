@@ -59,7 +59,12 @@ public record MoveRequest(List<String> namespaces, Optional<String> target, Mapp
                 Selection.ALL.withNamespaces(namespaces.stream().map(Glob::of).toList(), List.of()),
                 ExistingPolicy.SKIP,
                 VolumePolicy.PROVISION,
-                Set.of(RestoreFlag.MANAGED_FIELDS, RestoreFlag.STOPPED, RestoreFlag.WITHOUT_ADDRESSES),
+                // A move stops the originals before it starts their copies.
+                Set.of(
+                        RestoreFlag.MANAGED_FIELDS,
+                        RestoreFlag.STOPPED,
+                        RestoreFlag.WITHOUT_ADDRESSES,
+                        RestoreFlag.FORCE),
                 List.of(),
                 Map.of(),
                 mappings.of(MappingType.NODE),

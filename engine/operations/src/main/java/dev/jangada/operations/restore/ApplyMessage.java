@@ -13,6 +13,7 @@ public enum ApplyMessage implements Message {
     NO_NODE_WITH_HOST,
 
     NOTHING_TO_START,
+    ALL_HELD_BACK,
     REHEARSAL_OF_NO_BACKUP,
     REHEARSAL_AT_HOME,
     READINESS_TIMEOUT,

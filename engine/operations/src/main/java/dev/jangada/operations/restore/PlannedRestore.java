@@ -1,7 +1,6 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
@@ -39,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -146,10 +146,17 @@ public record PlannedRestore(
      * @param done the folder of that restore
      * @param to the running cluster
      * @param folder the folder of the start, which is a restore of its own; it is deleted if there is no plan
+     * @param force whether to start what is held back because of a known danger
      * @return empty if there is nothing to start
+     * @throws Problem if all that could be started is held back ({@link ExitCode#REFUSED})
      */
     public static Optional<PlannedRestore> start(
-            SourceOpener sources, Restores restores, RestoreFolder done, SourceName.Live to, RestoreFolder folder) {
+            SourceOpener sources,
+            Restores restores,
+            RestoreFolder done,
+            SourceName.Live to,
+            RestoreFolder folder,
+            boolean force) {
         boolean isPlanned = false;
         try (var opened = new OpenSources()) {
             RestoreSummary stopped = RestoreSummary.of(done);
@@ -158,7 +165,11 @@ public record PlannedRestore(
             }
             LiveSource target = opened.add(sources.openLive(to));
             stopped.plan().header().requireTarget(target);
-            if (!StoppedObjects.writeStarted(done, folder, target)) {
+            long heldBack = StoppedObjects.writeStarted(done, folder, target, force);
+            if (folder.objectsToStart().toFile().length() == 0) {
+                if (heldBack > 0) {
+                    throw new Problem(ExitCode.REFUSED, ApplyMessage.ALL_HELD_BACK, done.id(), heldBack);
+                }
                 return Optional.empty();
             }
             var flags = EnumSet.of(RestoreFlag.VERBATIM, RestoreFlag.MANAGED_FIELDS);
@@ -173,10 +184,12 @@ public record PlannedRestore(
             // It is this plan that starts a held-back rollout at its newer template, so it repeats the warning.
             Stream<Reason> newerTemplates = stopped.plan().header().notes().stream()
                     .filter(note -> note.message() == RestoreMessage.RUNNING_REVISION_LOST);
-            Plan plan = planner.plan(
-                    folder,
-                    Stream.concat(Stream.of(Reason.of(RestoreMessage.STARTS, done.id())), newerTemplates)
-                            .toList());
+            var notes = new ArrayList<>(List.of(Reason.of(RestoreMessage.STARTS, done.id())));
+            newerTemplates.forEach(notes::add);
+            if (heldBack > 0) {
+                notes.add(Reason.of(RestoreMessage.OBJECTS_HELD_BACK, Long.toString(heldBack)));
+            }
+            Plan plan = planner.plan(folder, notes);
             isPlanned = true;
             return Optional.of(opened.handOver(
                     new PlannedRestore(restores, folder, plan, started, target, planner.gaps(), List.of())));
@@ -231,7 +244,7 @@ public record PlannedRestore(
 
     /** Whether everything could be read, and everything in the plan can be done. */
     public boolean isWhole() {
-        return plan.header().incomplete().isEmpty() && plan.header().count(Action.CANNOT) == 0;
+        return plan.header().isWhole();
     }
 
     /** Deletes the plan, unless the restore has begun. */

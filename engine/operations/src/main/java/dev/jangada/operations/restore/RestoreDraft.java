@@ -105,7 +105,8 @@ public final class RestoreDraft implements AutoCloseable {
      * @throws Problem if the options contradict the source, or the plan cannot be written
      */
     public PlannedRestore plan(
-            RestoreFolder folder, RestoreOptions options, ReadProgress progress, boolean allowPartial) {
+            RestoreFolder folder, RestoreOptions chosen, ReadProgress progress, boolean allowPartial) {
+        RestoreOptions options = chosen.withMappedServices();
         boolean isPlanned = false;
         try {
             RequiredNamespaces.check(options, source, target);

@@ -36,7 +36,8 @@ public final class RestoreTransform {
         var steps = new ArrayList<Transform>();
         modifiers(options, source).ifPresent(steps::add);
         if (!options.mappings().equals(Mappings.NONE)) {
-            steps.add(new FieldMapping(options.mappings(), source, options.selection()));
+            steps.add(new FieldMapping(options.mappings(), source, options.selection())
+                    .implying(options.namespaceMapping().keySet()));
         }
         if (!options.namespaceMapping().isEmpty()) {
             steps.add(NamespaceMapping.of(options.namespaceMapping()));

@@ -8,8 +8,8 @@ import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
 import dev.jangada.kube.dump.convert.VersionConverter;
@@ -32,6 +32,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -46,7 +48,8 @@ final class StoppedObjects {
      */
     static void saveHeldBack(Plan plan, RestoreFolder folder, ObjectSource source) {
         RestoreOptions options = plan.header().options();
-        if (!options.stopsWorkloads() || Files.exists(folder.heldBackObjects())) {
+        if (!(options.stopsWorkloads() || plan.header().hasNote(RestoreMessage.OBJECTS_HELD_BACK))
+                || Files.exists(folder.heldBackObjects())) {
             return;
         }
         var objects = new SourceObjects(source, options);
@@ -56,9 +59,10 @@ final class StoppedObjects {
                 folder,
                 folder.heldBackObjects(),
                 out -> plan.entries((entry, _) -> {
-                    if (entry.has(ConsequenceType.CREATED_AT_START)) {
+                    if (entry.isLeftForStart()) {
                         objects.get(entry.source()).ifPresent(object -> {
-                            if (desiredState.of(object, entry.kind()) instanceof DesiredState.Ready ready) {
+                            if (desiredState.of(object, entry.kind(), entry.consequences())
+                                    instanceof DesiredState.Ready ready) {
                                 out.accept(ready.desired().tree());
                             }
                         });
@@ -72,40 +76,54 @@ final class StoppedObjects {
      *
      * @param done the restore that has stopped them
      * @param start the folder of the start
-     * @return whether there is anything to start
+     * @param force whether to start what is held back because of a known danger
+     * @return the number of objects that stay held back
      */
-    static boolean writeStarted(RestoreFolder done, RestoreFolder start, ObjectSource cluster) {
+    static long writeStarted(RestoreFolder done, RestoreFolder start, ObjectSource cluster, boolean force) {
+        var unsafe = new HashSet<ObjectKey>();
         var workloads = new HashMap<ResourceKind, Set<ObjectKey>>();
         var heldBack = new HashMap<ObjectKey, PlanEntry>();
         Plan.open(done.plan()).entries((entry, _) -> {
-            if (entry.has(ConsequenceType.CREATED_AT_START)) {
+            if (entry.isHeldBack() && !force) {
+                unsafe.add(entry.target());
+            }
+            if (entry.isLeftForStart()) {
                 heldBack.put(entry.target(), entry);
             } else if (WorkloadSuspension.canStop(entry.kind().groupKind()) && entry.action() != Action.DELETE) {
                 workloads.computeIfAbsent(entry.kind(), _ -> new HashSet<>()).add(entry.target());
             }
         });
-        write(start, start.objectsToStart(), out -> {
+        var remaining = new LongAdder();
+        write(start, start.objectsToStart(), file -> {
+            BiConsumer<ObjectKey, JsonNode> out = (key, object) -> {
+                if (unsafe.contains(key)) {
+                    remaining.increment();
+                } else {
+                    file.accept(object);
+                }
+            };
             workloads.forEach((kind, keys) -> resume(cluster, kind, keys, out));
             if (!heldBack.isEmpty()) {
                 readHeldBack(done, object -> {
                     PlanEntry entry = heldBack.get(object.key());
                     if (entry != null && isUntouched(cluster, entry)) {
-                        out.accept(object.tree());
+                        out.accept(object.key(), object.tree());
                     }
                 });
             }
         });
-        return start.objectsToStart().toFile().length() > 0;
+        return remaining.sum();
     }
 
-    private static void resume(ObjectSource cluster, ResourceKind kind, Set<ObjectKey> keys, Consumer<JsonNode> out) {
+    private static void resume(
+            ObjectSource cluster, ResourceKind kind, Set<ObjectKey> keys, BiConsumer<ObjectKey, JsonNode> out) {
         List<Glob> namespaces =
                 keys.stream().map(ObjectKey::namespace).distinct().map(Glob::of).toList();
         var _ = cluster.read(kind, Selection.ALL.withNamespaces(namespaces, List.of()), live -> {
             ObjectNode tree = live.tree();
             if (keys.contains(live.key()) && WorkloadSuspension.isStopped(kind.groupKind(), tree)) {
                 WorkloadSuspension.resume(tree);
-                out.accept(tree);
+                out.accept(live.key(), tree);
             }
         });
     }

@@ -157,6 +157,11 @@ public final class ConsequenceSummary {
         return has(ConsequenceType.STOPPED) || has(ConsequenceType.CREATED_AT_START);
     }
 
+    /** Whether something waits for {@code jangada restore start --force}. */
+    public boolean holdsBack() {
+        return has(ConsequenceType.HELD_STOPPED) || has(ConsequenceType.HELD_OMITTED);
+    }
+
     /** The number of PVCs that Kubernetes deletes although the plan does not. */
     public long indirectDeletions() {
         return deletedPvcs.size();

@@ -201,6 +201,16 @@ public record PlanEntry(
         return consequences.stream().anyMatch(consequence -> consequence.type() == type);
     }
 
+    /** Whether the object is stopped or omitted until the user insists. */
+    public boolean isHeldBack() {
+        return has(ConsequenceType.HELD_STOPPED) || has(ConsequenceType.HELD_OMITTED);
+    }
+
+    /** Whether the object is not written, but saved for {@code jangada restore start}. */
+    public boolean isLeftForStart() {
+        return has(ConsequenceType.CREATED_AT_START) || has(ConsequenceType.HELD_OMITTED);
+    }
+
     /** Whether the entry is of a PVC whose data is used in this way. */
     public boolean has(PlannedData.Use use) {
         return data.filter(planned -> planned.use() == use).isPresent();

@@ -237,6 +237,13 @@ public record PlanHeader(
         return sourceTime.isPresent();
     }
 
+    /** Whether the user has all that was asked for when every write has succeeded. */
+    public boolean isWhole() {
+        return incomplete.isEmpty()
+                && count(Action.CANNOT) == 0
+                && notes.stream().noneMatch(note -> note.message().leavesIncomplete());
+    }
+
     public boolean hasNote(RestoreMessage message) {
         return notes.stream().anyMatch(note -> note.message() == message);
     }

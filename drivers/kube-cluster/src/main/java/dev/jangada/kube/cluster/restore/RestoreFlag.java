@@ -35,6 +35,8 @@ public enum RestoreFlag implements Coded {
     WITHOUT_ADDRESSES("without-addresses"),
     /** The user insists: nothing is held back or refused for a known danger. */
     FORCE("force"),
+    /** The target is a disposable cluster, and the source cluster still runs. */
+    REHEARSAL("rehearsal"),
     /** Set by the planner if PVCs get new volumes or data. Releases without volume data refuse a plan with this flag. */
     VOLUME_DATA("volume-data");
 

@@ -89,6 +89,12 @@ public enum RestoreMessage implements Message, Coded {
     PVC_HAS_OTHER_VOLUME("pvc-has-other-volume"),
 
     HELD_BACK("held-back"),
+    OBJECTS_HELD_BACK("objects-held-back"),
+    OBJECTS_UNUSABLE("objects-unusable"),
+    NAMED_OBJECT_DIFFERS("named-object-differs"),
+    NAMED_PVC_KEPT("named-pvc-kept"),
+    KNOWN_DANGER("known-danger"),
+    DANGER_IN_USE("danger-in-use"),
     HELM_RELEASE_EXISTS("helm-release-exists"),
     HELM_RECORD_OF_ORIGINAL("helm-record-of-original"),
     HELM_OTHER_REVISION("helm-other-revision"),
@@ -219,6 +225,14 @@ public enum RestoreMessage implements Message, Coded {
                 || this == DATA_OLD_VOLUMES
                 || this == OLD_VOLUMES_OF_LONGHORN
                 || this == DATA_SHOW_CLAIMS;
+    }
+
+    /** Whether a note says that the user does not get all that was asked for, even if every write succeeds. */
+    public boolean leavesIncomplete() {
+        return this == OBJECTS_HELD_BACK
+                || this == OBJECTS_UNUSABLE
+                || this == NAMED_OBJECT_DIFFERS
+                || this == NAMED_PVC_KEPT;
     }
 
     /** Whether a note is about a database dump. Its arguments are the dump and a command, with which the sentence ends. */

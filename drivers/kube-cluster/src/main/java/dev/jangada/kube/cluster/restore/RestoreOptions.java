@@ -2,6 +2,7 @@ package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.kube.model.transform.Mappings;
 import java.util.EnumSet;
 import java.util.List;
@@ -204,6 +205,16 @@ public record RestoreOptions(
         }
         return new SanitizeOptions(
                 SanitizeOptions.Level.GUIDE, has(RestoreFlag.SYSTEM_NAMESPACES), has(RestoreFlag.FINISHED_JOBS), false);
+    }
+
+    /** Whether known dangers hold objects back. An undo or a start does what the user has seen and asked for. */
+    public boolean holdsBack() {
+        return !has(RestoreFlag.FORCE) && !has(RestoreFlag.VERBATIM);
+    }
+
+    /** Maps the Service names of each mapped namespace too, unless the user has mapped them. */
+    public RestoreOptions withMappedServices() {
+        return with(mappings.withDefaults(MappingType.SERVICE, namespaceMapping));
     }
 
     /** Whether any workloads are restored stopped. */

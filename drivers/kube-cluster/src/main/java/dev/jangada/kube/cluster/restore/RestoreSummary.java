@@ -70,6 +70,6 @@ public record RestoreSummary(
 
     /** Whether everything was restored as planned, and nothing was missing in the plan. */
     public boolean complete() {
-        return ended.isPresent() && failed() == 0 && plan.header().incomplete().isEmpty();
+        return ended.isPresent() && failed() == 0 && plan.header().isWhole();
     }
 }

@@ -279,14 +279,15 @@ class StorageMatrixTest {
             if (hasSurvived) {
                 assertThat(warnings)
                         .as(what)
-                        .contains(ConsequenceType.VOLUME_DATA_ELSEWHERE)
+                        .contains(
+                                hasFiles ? ConsequenceType.VOLUME_DATA_ELSEWHERE : ConsequenceType.VOLUME_DATA_ARCHIVED)
                         .doesNotContain(ConsequenceType.VOLUME_DATA_GONE);
             } else if (!hasFiles && isKnown) {
                 assertThat(warnings).as(what).containsExactly(ConsequenceType.VOLUME_DATA_GONE);
             } else if (!hasFiles) {
                 assertThat(warnings)
                         .as(what)
-                        .containsAnyOf(ConsequenceType.VOLUME_DATA_GONE, ConsequenceType.VOLUME_DATA_ELSEWHERE);
+                        .containsAnyOf(ConsequenceType.VOLUME_DATA_GONE, ConsequenceType.VOLUME_DATA_ARCHIVED);
             }
         } else if (accident == Accident.PVC_RECREATED) {
             // A bound PVC is never overwritten unasked. With files, the plan prints the command that does.

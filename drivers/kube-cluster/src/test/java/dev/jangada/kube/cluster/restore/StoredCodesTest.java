@@ -52,6 +52,7 @@ class StoredCodesTest {
                         "stopped",
                         "without_addresses",
                         "force",
+                        "rehearsal",
                         "volume_data");
     }
 

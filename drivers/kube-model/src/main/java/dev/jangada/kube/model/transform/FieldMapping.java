@@ -69,6 +69,12 @@ public final class FieldMapping implements Transform {
         mappings.put(MappingType.SERVICE, services.mapping());
     }
 
+    /** Does not report the Service names of some namespaces as unused, because they are mapped by default. */
+    public FieldMapping implying(Set<String> namespaces) {
+        namespaces.forEach(services.mapping()::map);
+        return this;
+    }
+
     @Override
     public void apply(ObjectKey original, ObjectNode tree) {
         apply(original.groupKind(), tree);

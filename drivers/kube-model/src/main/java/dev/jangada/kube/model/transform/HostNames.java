@@ -1,8 +1,10 @@
 package dev.jangada.kube.model.transform;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Locale;
@@ -10,12 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Replaces host names and their suffixes. A domain also has servers outside the cluster, such as a mail server. So applications get a new
  * name only for a host that the restored objects serve, or that a mapping names in full. Thread-safe.
  */
-final class HostNames {
+public final class HostNames {
 
     private static final Set<String> ROUTING_GROUPS = Set.of(
             "gateway.networking.k8s.io",
@@ -28,6 +31,8 @@ final class HostNames {
     private static final Pattern HOST_ANNOTATIONS =
             Pattern.compile("metadata[.]annotations[.](external-dns.alpha.kubernetes.io/hostname|.*/server-alias)");
 
+    private static final Pattern ROUTED_FIELD = Pattern.compile(
+            "(?!.*(destination|route\\[|redirect|Rewrite)).*(host(name)?s?|fqdn|match|server-alias)(\\[\\d+])?");
     /** Buckets and trust domains are often called after a domain, and keep their names. */
     private static final Pattern SCHEME_WITHOUT_HOST = Pattern.compile("\\b(s3|gs|spiffe)://$");
 
@@ -73,6 +78,22 @@ final class HostNames {
     static boolean isServed(GroupKind kind, String path) {
         return (isRoute(kind) && path.startsWith("spec."))
                 || HOST_ANNOTATIONS.matcher(path).matches();
+    }
+
+    /** The host names for which an object receives traffic, or for which it has DNS records created. */
+    public static Stream<String> routed(GroupKind kind, ObjectNode object) {
+        var names = new ArrayList<String>();
+        TextFields.of(kind, object).forEach((path, text) -> {
+            if (!kind.equals(CERTIFICATE)
+                    && isServed(kind, path)
+                    && ROUTED_FIELD.matcher(path).matches()) {
+                var _ = DnsNames.replace(text, found -> {
+                    names.add(found.name());
+                    return found.name();
+                });
+            }
+        });
+        return names.stream();
     }
 
     /** @param isServed whether every name below a suffix is replaced */

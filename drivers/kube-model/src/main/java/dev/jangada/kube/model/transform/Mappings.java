@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -45,11 +46,14 @@ public record Mappings(Map<MappingType, Map<String, String>> names) {
             pairs.computeIfAbsent(type, _ -> new ArrayList<>()).add(plain(type, parts[1]));
         }
         var names = new EnumMap<MappingType, Map<String, String>>(MappingType.class);
-        pairs.forEach((type, given) -> names.put(
-                type,
-                new NameMapping(NameMapping.parse(given))
-                        .checked(type.names(), TransformMessage.BAD_MAPPED_NAME)
-                        .names()));
+        pairs.forEach((type, given) -> {
+            var mapping = new NameMapping(NameMapping.parse(given));
+            // service:shop=shop keeps the Service names that a mapping of the namespace would replace.
+            mapping = type == MappingType.SERVICE
+                    ? mapping.valid(type.names(), TransformMessage.BAD_MAPPED_NAME)
+                    : mapping.checked(type.names(), TransformMessage.BAD_MAPPED_NAME);
+            names.put(type, mapping.names());
+        });
         return new Mappings(names);
     }
 
@@ -64,6 +68,18 @@ public record Mappings(Map<MappingType, Map<String, String>> names) {
     /** The new names of one type, by the old ones. */
     public Map<String, String> of(MappingType type) {
         return names.getOrDefault(type, Map.of());
+    }
+
+    /** These mappings with more of one type, for the old names that have none yet. */
+    public Mappings withDefaults(MappingType type, Map<String, String> defaults) {
+        if (defaults.isEmpty()) {
+            return this;
+        }
+        var pairs = new TreeMap<>(defaults);
+        pairs.putAll(of(type));
+        var all = new EnumMap<>(Map.<MappingType, Map<String, String>>of(type, pairs));
+        names.forEach(all::putIfAbsent);
+        return new Mappings(all);
     }
 
     /** These mappings without those of some types. */

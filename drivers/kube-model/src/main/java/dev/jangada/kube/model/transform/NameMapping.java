@@ -61,14 +61,21 @@ final class NameMapping {
      * @throws Problem if a name is not valid, or is mapped to itself
      */
     NameMapping checked(Pattern form, Message badName) {
+        valid(form, badName).names.forEach((from, to) -> {
+            if (from.equals(to)) {
+                throw new Problem(ExitCode.USAGE, TransformMessage.MAPPED_TO_ITSELF, from);
+            }
+        });
+        return this;
+    }
+
+    /** Checks only that all names are valid. */
+    NameMapping valid(Pattern form, Message badName) {
         names.forEach((from, to) -> {
             for (String name : List.of(from, to)) {
                 if (!form.matcher(name).matches()) {
                     throw new Problem(ExitCode.USAGE, badName, name);
                 }
-            }
-            if (from.equals(to)) {
-                throw new Problem(ExitCode.USAGE, TransformMessage.MAPPED_TO_ITSELF, from);
             }
         });
         return this;

@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.source.CopiedServices;
 import dev.jangada.kube.cluster.restore.source.DefaultMark;
-import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sanitize.AccountToken;
 import dev.jangada.kube.model.transform.FixedAddresses;
-import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -46,11 +43,7 @@ final class AccessRules {
                         .anyMatch(field -> write.changes("/spec/" + field))) {
             write.add(ConsequenceType.TRAFFIC_CHANGES);
         }
-        if (isCopy) {
-            sharedHosts(
-                    write,
-                    Stream.concat(spec.path("externalIPs").valueStream(), FixedAddresses.requested(write.after())));
-        } else if (write.addsObject()) {
+        if (!isCopy && write.addsObject()) {
             boolean hadAddress = !write.isCreate() || origin == ConsequenceAnalyzer.Origin.SAME_CLUSTER;
             if (hadAddress
                     && !spec.has("clusterIP")
@@ -81,31 +74,9 @@ final class AccessRules {
     }
 
     /** Analyzes a write to an Ingress or a route of the Gateway API. */
-    static void route(Write write, boolean isCopy, Optional<KubeObject> original) {
-        if (isCopy) {
-            List<JsonNode> taken = hosts(
-                            original.<JsonNode>map(KubeObject::tree).orElse(write.after()))
-                    .toList();
-            sharedHosts(write, hosts(write.after()).filter(taken::contains));
-        } else if (write.isDelete() || write.changes("/spec")) {
+    static void route(Write write) {
+        if (write.isDelete() || write.changes("/spec")) {
             write.add(ConsequenceType.TRAFFIC_CHANGES);
-        }
-    }
-
-    private static Stream<JsonNode> hosts(JsonNode route) {
-        JsonNode spec = route.path("spec");
-        return Stream.concat(
-                spec.path("rules").valueStream().map(rule -> rule.path("host")),
-                spec.path("hostnames").valueStream());
-    }
-
-    private static void sharedHosts(Write write, Stream<JsonNode> hosts) {
-        String names = hosts.filter(JsonNode::isTextual)
-                .map(JsonNode::asText)
-                .distinct()
-                .collect(Collectors.joining(", "));
-        if (!names.isEmpty()) {
-            write.add(ConsequenceType.SHARED_HOST, names);
         }
     }
 

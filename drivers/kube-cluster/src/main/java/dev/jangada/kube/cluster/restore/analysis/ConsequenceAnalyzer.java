@@ -51,7 +51,7 @@ public final class ConsequenceAnalyzer {
     }
 
     private final RestoreOptions options;
-    private final Origin origin;
+
     private final TargetState state;
     private final BackendRules backends;
     private final StorageRules storage;
@@ -69,27 +69,17 @@ public final class ConsequenceAnalyzer {
      */
     public ConsequenceAnalyzer(
             RestoreTarget target, RestoreOptions options, Origin origin, Predicate<String> namespaceExists) {
-        this(target.source(), target, options, origin, namespaceExists);
-    }
-
-    /** The same for a plan that can rename namespaces, and so needs the Services of its source. */
-    public ConsequenceAnalyzer(
-            ObjectSource source,
-            RestoreTarget target,
-            RestoreOptions options,
-            Origin origin,
-            Predicate<String> namespaceExists) {
         this.options = options;
-        this.origin = origin;
+
         this.state = new TargetState(target, namespaceExists);
         this.backends = new BackendRules(state);
-        this.storage = new StorageRules(state, origin);
+        this.storage = new StorageRules(state);
         this.workloads = new WorkloadRules(state, storage, backends);
         this.access = new AccessRules(state, backends, origin);
         this.nodes = new NodeRules(target);
         this.deletions = new DeletionRules(state);
-        this.gitOps = new GitOpsRules(state, origin);
-        this.mappings = new MappingRules(source, options);
+        this.gitOps = new GitOpsRules(state, origin, options);
+        this.mappings = new MappingRules(options);
     }
 
     /** Whether the consequences of a kind depend on the planned workloads and Services, so that it must be planned after them. */
@@ -130,10 +120,23 @@ public final class ConsequenceAnalyzer {
         boolean isCopy = isCopy(entry);
         check(write, () -> analyzeKind(write, isCopy, original));
         check(write, () -> deletions.analyze(write));
-        check(write, () -> gitOps.analyze(write, isCopy));
+        check(write, () -> gitOps.analyze(write));
         check(write, () -> original.ifPresent(object -> mappings.analyze(write, object)));
         List<Consequence> found = write.consequences();
         return found.isEmpty() ? entry : entry.toBuilder().consequences(found).build();
+    }
+
+    /** The labels and annotations by which Argo CD or Flux would take a copy of an object for its own. */
+    public List<String> trackingKeys(KubeObject original) {
+        return gitOps.trackingKeys(original.tree().path("metadata"));
+    }
+
+    /** The name of a Pod in the target that uses a Secret or ConfigMap. */
+    public Optional<ObjectKey> podThatUses(ObjectKey object) {
+        return state.pods(object.namespace()).stream()
+                .filter(pod -> pod.uses().contains(object))
+                .map(pod -> new ObjectKey(Kinds.POD, object.namespace(), pod.name()))
+                .findFirst();
     }
 
     /** Whether each Pod that uses a Secret or ConfigMap also mounts one of some PVCs. */
@@ -171,7 +174,10 @@ public final class ConsequenceAnalyzer {
 
     private void analyzeKind(Write write, boolean isCopy, Optional<KubeObject> original) {
         if (Kinds.isThirdParty(write.kind())) {
-            customResource(write, isCopy);
+            // Nothing starts with a deletion, and DeletionRules names the finalizers.
+            if (!write.isDelete()) {
+                write.add(ConsequenceType.OPERATOR_ACTS);
+            }
             return;
         }
         switch (write.kind().kind()) {
@@ -187,7 +193,7 @@ public final class ConsequenceAnalyzer {
                 access.service(write, isCopy, () -> keepsClusterIp(original));
                 original.filter(_ -> isCopy).ifPresent(service -> AccessRules.copiedNodePorts(write, service.tree()));
             }
-            case "Ingress", "HTTPRoute", "GRPCRoute", "TLSRoute" -> AccessRules.route(write, isCopy, original);
+            case "Ingress", "HTTPRoute", "GRPCRoute", "TLSRoute" -> AccessRules.route(write);
             case "NetworkPolicy" -> access.networkPolicy(write);
             case "ConfigMap", "Secret" -> access.configuration(write, isCopy);
             case "ServiceAccount", "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding" ->
@@ -211,21 +217,5 @@ public final class ConsequenceAnalyzer {
                         ? service.tree().path("spec").has("clusterIP")
                         : !ChosenAddresses.of(service).isEmpty())
                 .isPresent();
-    }
-
-    /** A finalizer or Crossplane's external name shows that a custom resource represents something outside the cluster. */
-    private void customResource(Write write, boolean isCopy) {
-        if (write.isDelete()) {
-            // Nothing starts, and DeletionRules names the finalizers.
-            return;
-        }
-        write.add(ConsequenceType.OPERATOR_ACTS);
-        JsonNode metadata = write.after().path("metadata");
-        JsonNode externalName = metadata.path("annotations").path("crossplane.io/external-name");
-        boolean hasOriginal = isCopy || (write.isCreate() && origin == Origin.OTHER_CLUSTER);
-        if (hasOriginal
-                && (externalName.isTextual() || !metadata.path("finalizers").isEmpty())) {
-            write.add(ConsequenceType.SHARED_EXTERNAL_RESOURCE, externalName.asText(""));
-        }
     }
 }

@@ -1,6 +1,9 @@
 package dev.jangada.kube.cluster.restore.analysis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.cluster.restore.Action;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
+import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the Argo CD Application or the Flux object that manages a written object, and will revert the write. Thread-safe. */
 final class GitOpsRules {
@@ -18,104 +22,137 @@ final class GitOpsRules {
             new GroupKind("kustomize.toolkit.fluxcd.io", "Kustomization"),
             new GroupKind("helm.toolkit.fluxcd.io", "HelmRelease"));
 
+    private static final String TRACKING_ID = "argocd.argoproj.io/tracking-id";
+    private static final String ARGO_INSTANCE = "argocd.argoproj.io/instance";
+    private static final String INSTANCE = "app.kubernetes.io/instance";
+    private static final Pattern TRACKING_KEY = Pattern.compile(
+            "argocd[.]argoproj[.]io/(tracking-id|installation-id|instance)|(kustomize|helm)[.]toolkit[.]fluxcd[.]io/name(space)?");
     /** Names appear in commands that users copy, so other text is not taken for a name. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9._/]*");
 
     private final TargetState state;
     private final ConsequenceAnalyzer.Origin origin;
+    private final boolean restoresObjects;
     private final NamespaceIndex<Application> applications;
     private final Map<String, Optional<Application>> applicationsByName = new ConcurrentHashMap<>();
-    private final Map<ObjectKey, Boolean> activeFluxObjects = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, JsonNode> fluxObjects = new ConcurrentHashMap<>();
 
-    private record Application(ObjectKey key, boolean automated) {
+    private record Application(ObjectKey key, boolean automated, boolean selfHeals) {
         /** An Application outside Argo CD's own namespace is tracked as NAMESPACE_NAME or NAMESPACE/NAME. */
         boolean isNamed(String name) {
             return key.name().equals(name) || key.path().equals(name);
         }
     }
 
-    GitOpsRules(TargetState state, ConsequenceAnalyzer.Origin origin) {
+    GitOpsRules(TargetState state, ConsequenceAnalyzer.Origin origin, RestoreOptions options) {
         this.state = state;
+        this.restoresObjects = !options.has(RestoreFlag.VERBATIM) && !options.has(RestoreFlag.VOLUME_DATA);
         this.origin = origin;
         this.applications = new NamespaceIndex<>(state.target(), APPLICATION, object -> {
             JsonNode automated = object.tree().at("/spec/syncPolicy/automated");
             return Optional.of(new Application(
                     object.key(),
-                    automated.isObject() && automated.path("enabled").asBoolean(true)));
+                    automated.isObject() && automated.path("enabled").asBoolean(true),
+                    automated.path("selfHeal").asBoolean()));
         });
     }
 
-    /**
-     * Analyzes a write of any kind.
-     *
-     * @param isCopy whether the object is a copy beside its original
-     */
-    void analyze(Write write, boolean isCopy) {
+    /** Analyzes a write of any kind. */
+    void analyze(Write write) {
         JsonNode metadata = (write.isCreate() ? write.after() : write.before()).path("metadata");
-        argoCd(write, metadata, isCopy);
+        argoCd(write, metadata);
         for (GroupKind kind : FLUX_KINDS) {
-            flux(write, kind, metadata.path("labels"), isCopy);
+            flux(write, kind, metadata.path("labels"));
         }
     }
 
-    private void argoCd(Write write, JsonNode metadata, boolean isCopy) {
-        JsonNode labels = metadata.path("labels");
-        String trackingId = metadata.path("annotations")
-                .path("argocd.argoproj.io/tracking-id")
-                .asText("");
-        String tracked = trackingId.isEmpty()
-                ? labels.path("argocd.argoproj.io/instance").asText("")
+    /** The labels and annotations by which an object is tracked. */
+    List<String> trackingKeys(JsonNode metadata) {
+        // Helm sets the default tracking label of Argo CD 2 as well, and selectors use it, so it goes only if it must.
+        boolean isTrackedByInstance = trackedName(metadata).isEmpty()
+                && applicationName(metadata)
+                        .filter(name -> isMarked(metadata) || application(name).isPresent())
+                        .isPresent();
+        return Stream.of("labels", "annotations")
+                .flatMap(field -> metadata.path(field).propertyStream())
+                .map(Map.Entry::getKey)
+                .filter(key -> key.equals(INSTANCE)
+                        ? isTrackedByInstance
+                        : TRACKING_KEY.matcher(key).matches())
+                .toList();
+    }
+
+    private void argoCd(Write write, JsonNode metadata) {
+        applicationName(metadata).ifPresent(name -> {
+            Optional<Application> application = application(name);
+            if (application.map(Application::automated).orElse(isMarked(metadata) && mayBeManagedRemotely(write))) {
+                boolean isCertain = application.filter(Application::selfHeals).isPresent() && overwrites(write);
+                write.add(isCertain ? ConsequenceType.ARGO_CD_SELF_HEALS : ConsequenceType.ARGO_CD_REVERTS, name);
+            }
+        });
+    }
+
+    private static String trackedName(JsonNode metadata) {
+        String trackingId = metadata.path("annotations").path(TRACKING_ID).asText("");
+        return trackingId.isEmpty()
+                ? metadata.path("labels").path(ARGO_INSTANCE).asText("")
                 : trackingId.substring(0, Math.max(0, trackingId.indexOf(':')));
-        // Helm sets the default tracking label of Argo CD 2 as well, so that label alone proves nothing.
+    }
+
+    private static Optional<String> applicationName(JsonNode metadata) {
+        String tracked = trackedName(metadata);
         String instance =
-                tracked.isEmpty() ? labels.path("app.kubernetes.io/instance").asText("") : tracked;
-        if (instance.isEmpty()) {
-            return;
-        }
-        String name = instance.replace('_', '/');
-        if (!NAME.matcher(name).matches()) {
-            return;
-        }
-        boolean marked = !tracked.isEmpty()
+                tracked.isEmpty() ? metadata.path("labels").path(INSTANCE).asText("") : tracked;
+        return Optional.of(instance.replace('_', '/')).filter(NAME.asMatchPredicate());
+    }
+
+    /** The label {@link #INSTANCE} alone proves nothing. */
+    private static boolean isMarked(JsonNode metadata) {
+        return !trackedName(metadata).isEmpty()
                 || metadata.path("managedFields")
                         .valueStream()
                         .anyMatch(entry -> entry.path("manager").asText().startsWith("argocd-"));
-        Optional<Application> application = applicationsByName.computeIfAbsent(
+    }
+
+    private Optional<Application> application(String name) {
+        return applicationsByName.computeIfAbsent(
                 name,
                 _ -> applications.all().stream()
                         .filter(each -> each.isNamed(name))
                         .findFirst());
-        if (isCopy && (marked || application.isPresent())) {
-            write.add(ConsequenceType.COPY_TRACKED, name);
-        } else if (application.map(Application::automated).orElse(marked && mayBeManagedRemotely(write))) {
-            write.add(ConsequenceType.ARGO_CD_REVERTS, name);
-        }
     }
 
-    private void flux(Write write, GroupKind kind, JsonNode labels, boolean isCopy) {
-        String name = labels.path(kind.group() + "/name").asText("");
-        if (name.isEmpty()) {
-            return;
-        }
-        var key = new ObjectKey(kind, labels.path(kind.group() + "/namespace").asText(""), name);
+    private void flux(Write write, GroupKind kind, JsonNode labels) {
+        var key = new ObjectKey(
+                kind,
+                labels.path(kind.group() + "/namespace").asText(""),
+                labels.path(kind.group() + "/name").asText(""));
         if (!NAME.matcher(key.name()).matches()
                 || !NAME.matcher(key.namespace()).matches()) {
             return;
         }
-        if (isCopy) {
-            write.add(ConsequenceType.COPY_TRACKED, key.path());
-        } else if (state.target().kind(kind).isPresent()
-                ? activeFluxObjects.computeIfAbsent(key, this::isActive)
-                : mayBeManagedRemotely(write)) {
+        String detail = kind.kind().toLowerCase(Locale.ROOT) + " " + key.name() + " -n " + key.namespace();
+        if (state.target().kind(kind).isEmpty()) {
+            if (mayBeManagedRemotely(write)) {
+                write.add(ConsequenceType.FLUX_REVERTS, detail);
+            }
+            return;
+        }
+        JsonNode live = fluxObjects.computeIfAbsent(key, state::live);
+        if (!live.isMissingNode() && !live.at("/spec/suspend").asBoolean()) {
+            boolean correctsDrift = kind.kind().equals("Kustomization")
+                    || live.at("/spec/driftDetection/mode").asText().equals("enabled");
             write.add(
-                    ConsequenceType.FLUX_REVERTS,
-                    kind.kind().toLowerCase(Locale.ROOT) + " " + name + " -n " + key.namespace());
+                    correctsDrift && overwrites(write) ? ConsequenceType.FLUX_RECONCILES : ConsequenceType.FLUX_REVERTS,
+                    detail);
         }
     }
 
-    private boolean isActive(ObjectKey key) {
-        JsonNode live = state.live(key);
-        return !live.isMissingNode() && !live.at("/spec/suspend").asBoolean();
+    /** Whether the purpose of a write is to replace what the controller maintains. */
+    private boolean overwrites(Write write) {
+        return restoresObjects
+                && write.entry().action() == Action.CHANGE
+                && !write.entry().writesData();
     }
 
     /** Argo CD and Flux can run in another cluster. Their marks then count if they were set in the target. */

@@ -5,10 +5,10 @@ import dev.jangada.kube.model.GroupKind;
 import java.util.List;
 
 /** The kinds that several rules refer to, in addition to {@link RestoredKinds}. */
-final class Kinds {
+public final class Kinds {
     static final GroupKind POD = new GroupKind("", "Pod");
-    static final GroupKind SECRET = new GroupKind("", "Secret");
-    static final GroupKind CONFIG_MAP = new GroupKind("", "ConfigMap");
+    public static final GroupKind SECRET = new GroupKind("", "Secret");
+    public static final GroupKind CONFIG_MAP = new GroupKind("", "ConfigMap");
     static final GroupKind DEPLOYMENT = new GroupKind("apps", "Deployment");
     static final GroupKind STATEFUL_SET = new GroupKind("apps", "StatefulSet");
     static final GroupKind DAEMON_SET = new GroupKind("apps", "DaemonSet");
@@ -24,7 +24,7 @@ final class Kinds {
     private Kinds() {}
 
     /** Whether a kind belongs to a third party rather than to the Kubernetes project. */
-    static boolean isThirdParty(GroupKind kind) {
+    public static boolean isThirdParty(GroupKind kind) {
         return kind.group().contains(".") && !kind.group().endsWith(".k8s.io");
     }
 

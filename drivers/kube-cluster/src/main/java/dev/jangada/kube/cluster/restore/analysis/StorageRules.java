@@ -23,11 +23,9 @@ final class StorageRules {
     private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
 
     private final TargetState state;
-    private final ConsequenceAnalyzer.Origin origin;
 
-    StorageRules(TargetState state, ConsequenceAnalyzer.Origin origin) {
+    StorageRules(TargetState state) {
         this.state = state;
-        this.origin = origin;
     }
 
     /**
@@ -133,10 +131,6 @@ final class StorageRules {
         String policy = "/spec/persistentVolumeReclaimPolicy";
         if (write.isDelete()) {
             write.add(ConsequenceType.VOLUME_DELETED);
-        } else if (write.isCreate()) {
-            if (origin == ConsequenceAnalyzer.Origin.OTHER_CLUSTER) {
-                write.add(ConsequenceType.SHARED_VOLUME);
-            }
         } else if (write.uses(UpdateStrategy.REBIND_VOLUME)) {
             JsonNode claim = write.after().at("/spec/claimRef");
             write.add(

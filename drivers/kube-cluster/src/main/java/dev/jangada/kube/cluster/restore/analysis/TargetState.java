@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
-import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,22 +69,7 @@ final class TargetState {
         if (Workload.isFinished(tree)) {
             return Optional.empty();
         }
-        JsonNode spec = tree.path("spec");
-        var uses = new HashSet<ObjectKey>();
-        for (String field :
-                List.of("configMap", "configMapRef", "configMapKeyRef", "secret", "secretRef", "secretKeyRef")) {
-            GroupKind kind = field.startsWith("secret") ? Kinds.SECRET : Kinds.CONFIG_MAP;
-            spec.findValues(field)
-                    .forEach(reference -> uses.add(new ObjectKey(
-                            kind,
-                            pod.namespace(),
-                            reference
-                                    .path("name")
-                                    .asText(reference.path("secretName").asText()))));
-        }
-        spec.findValuesAsText("claimName")
-                .forEach(name -> uses.add(new ObjectKey(RestoredKinds.PVC, pod.namespace(), name)));
-        return Optional.of(new Pod(pod.name(), tree.at("/metadata/labels"), uses));
+        return Optional.of(new Pod(pod.name(), tree.at("/metadata/labels"), UsedObjects.of(pod.namespace(), tree)));
     }
 
     RestoreTarget target() {

@@ -309,7 +309,8 @@ final class ObjectApplier {
      */
     Optional<Reason> setOwners(Numbered numbered, KubeObject source) {
         PlanEntry entry = numbered.entry();
-        if (!(desiredState.of(source, entry.kind()) instanceof DesiredState.Ready(KubeObject desired))) {
+        if (!(desiredState.of(source, entry.kind(), entry.consequences())
+                instanceof DesiredState.Ready(KubeObject desired))) {
             return Optional.of(Reason.of(RestoreMessage.SOURCE_CHANGED));
         }
         try {

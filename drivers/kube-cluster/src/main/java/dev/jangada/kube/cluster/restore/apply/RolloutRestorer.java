@@ -84,7 +84,7 @@ final class RolloutRestorer {
             // Mappings and resource modifiers apply to the template of each revision.
             ObjectNode tree = source.tree();
             tree.withObjectProperty("spec").set("template", revision.template());
-            switch (desiredState.of(KubeObject.of(tree), entry.kind())) {
+            switch (desiredState.of(KubeObject.of(tree), entry.kind(), entry.consequences())) {
                 case DesiredState.Ready(KubeObject workload) ->
                     builders.add(new RevisionObjects(workload.tree(), revision));
                 case DesiredState.Impossible(Reason reason) -> {

@@ -170,7 +170,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     /** Whether a workload has Pods or may create some. */
-    static boolean isActive(KubeObject workload) {
+    public static boolean isActive(KubeObject workload) {
         return isActive(workload.groupKind(), workload.tree());
     }
 

@@ -310,7 +310,7 @@ final class DataRules {
                 true,
                 Optional.of(PlannedData.of(use, Optional.empty())),
                 Optional.empty(),
-                former.fate() == FormerVolume.Fate.DELETED
+                former.fate() == FormerVolume.Fate.DELETED && options.volumes() != VolumePolicy.PROVISION
                         ? warning(ConsequenceType.VOLUME_DATA_GONE, claim.key(), "")
                         : survival(claim));
     }
@@ -458,7 +458,12 @@ final class DataRules {
                     .archiveOf(former.tree())
                     .map(StorageLocation::toString)
                     .orElse(former.name());
-            return warning(ConsequenceType.VOLUME_DATA_ELSEWHERE, claim.key(), archive);
+            return warning(
+                    claim.files().isEmpty() && options.volumes() != VolumePolicy.PROVISION
+                            ? ConsequenceType.VOLUME_DATA_ARCHIVED
+                            : ConsequenceType.VOLUME_DATA_ELSEWHERE,
+                    claim.key(),
+                    archive);
         }
         boolean isLost = former.fate() == FormerVolume.Fate.DELETED || former.fate() == FormerVolume.Fate.UNKNOWN;
         return isLost || claim.isCopy()
@@ -468,6 +473,13 @@ final class DataRules {
 
     private static Optional<Consequence> warning(ConsequenceType type, ObjectKey pvc, String detail) {
         return Optional.of(new Consequence(type, pvc, detail));
+    }
+
+    /** A PersistentVolume of the source as the target has it, or as it would be restored. */
+    JsonNode inTarget(KubeObject volume) {
+        return (inventory.hasVolume(volume.name()) ? find(volume.key()) : Optional.<KubeObject>empty())
+                .<JsonNode>map(KubeObject::tree)
+                .orElseGet(() -> transformed(volume));
     }
 
     /** An object that cannot be transformed is reported by its own entry. */

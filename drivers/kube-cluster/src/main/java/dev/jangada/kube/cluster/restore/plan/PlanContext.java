@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.plan;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer;
+import dev.jangada.kube.cluster.restore.analysis.SharedWithOriginal;
 import dev.jangada.kube.cluster.restore.apply.ObjectUpdater;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.RestoreOrder;
@@ -28,6 +29,10 @@ import java.util.Optional;
  * @param consequences finds what the cluster does after a write
  * @param comparison removes what only one of two compared sides has
  * @param data decides which PVCs get their backed-up files
+ * @param storage protects storage that another cluster may use
+ * @param shared finds what objects share with their originals
+ * @param holdBack decides what stays stopped or is omitted
+ * @param unmet collects why the user will not get all that was asked for
  * @param helm finds what Helm does with restored parts of a release
  * @param helmCopies decides what the copied record of a release lists
  * @param key the key of the plan's fingerprints
@@ -47,6 +52,10 @@ record PlanContext(
         ConsequenceAnalyzer consequences,
         Sanitizer comparison,
         DataRules data,
+        SharedStorage storage,
+        SharedWithOriginal shared,
+        HoldBackRules holdBack,
+        UnmetRequests unmet,
         HelmConsequences helm,
         HelmCopies helmCopies,
         FingerprintKey key) {

@@ -15,6 +15,8 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.VolumeBackups;
 import dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer;
+import dev.jangada.kube.cluster.restore.analysis.Kinds;
+import dev.jangada.kube.cluster.restore.analysis.SharedWithOriginal;
 import dev.jangada.kube.cluster.restore.apply.DriftDetector;
 import dev.jangada.kube.cluster.restore.apply.ObjectUpdater;
 import dev.jangada.kube.cluster.restore.source.ClusterScope;
@@ -96,6 +98,10 @@ public final class Planner {
         var objects = new SourceObjects(source, options);
         this.scope = objects.clusterScope();
         TargetInventory inventory = TargetInventory.read(this.target);
+        ConsequenceAnalyzer.Origin origin = ConsequenceAnalyzer.Origin.of(source, target);
+        var consequences = new ConsequenceAnalyzer(this.target, options, origin, inventory::hasNamespace);
+        var data = new DataRules(
+                volumeBackups, options, objects, transform, this.target, inventory, isSameCluster(source, target));
         this.context = new PlanContext(
                 options,
                 objects,
@@ -108,21 +114,13 @@ public final class Planner {
                 inventory,
                 webhooks(objects),
                 new GrantDetector(objects, this.target),
-                new ConsequenceAnalyzer(
-                        source,
-                        this.target,
-                        options,
-                        ConsequenceAnalyzer.Origin.of(source, target),
-                        inventory::hasNamespace),
+                consequences,
                 comparisonSanitizer(source, target, options),
-                new DataRules(
-                        volumeBackups,
-                        options,
-                        objects,
-                        transform,
-                        this.target,
-                        inventory,
-                        isSameCluster(source, target)),
+                data,
+                new SharedStorage(options, origin, objects, inventory, data),
+                new SharedWithOriginal(source, options, origin, inventory::hasNamespace),
+                new HoldBackRules(options, objects, this.target, consequences),
+                new UnmetRequests(options),
                 new HelmConsequences(source, this.target, objects, options, inventory::hasNamespace),
                 new HelmCopies(source, this.target, objects, options),
                 key);
@@ -215,7 +213,9 @@ public final class Planner {
         }
         for (Stage stage : Stage.values()) {
             Workers.inOrder(
-                    others.stream().filter(kind -> Stage.of(kind) == stage).toList(),
+                    others.stream()
+                            .filter(kind -> Stage.of(kind, options) == stage)
+                            .toList(),
                     PARALLEL_KINDS,
                     kind -> {
                         PlanWriter.Block block = Objects.requireNonNull(blocks.get(kind.groupKind()));
@@ -231,15 +231,20 @@ public final class Planner {
 
     /** Each stage needs what the earlier ones have planned. */
     private enum Stage {
-        PVCS,
+        USED_BY_WORKLOADS,
         OTHERS,
         AFTER_WORKLOADS;
 
-        static Stage of(ResourceKind kind) {
-            if (isKind(kind, RestoredKinds.PVC)) {
-                return PVCS;
+        static Stage of(ResourceKind kind, RestoreOptions options) {
+            // Only in a copy can a ConfigMap or Secret hold a workload back.
+            boolean isCopiedConfig = !options.namespaceMapping().isEmpty()
+                    && (isKind(kind, Kinds.CONFIG_MAP) || isKind(kind, Kinds.SECRET));
+            if (isKind(kind, RestoredKinds.PVC) || isCopiedConfig) {
+                return USED_BY_WORKLOADS;
             }
-            return ConsequenceAnalyzer.dependsOnWorkloads(kind.groupKind()) ? AFTER_WORKLOADS : OTHERS;
+            return ConsequenceAnalyzer.dependsOnWorkloads(kind.groupKind()) || Kinds.isThirdParty(kind.groupKind())
+                    ? AFTER_WORKLOADS
+                    : OTHERS;
         }
     }
 
@@ -400,6 +405,8 @@ public final class Planner {
         });
         notes.addAll(context.data().notes());
         context.data().obstacle().ifPresent(obstacles::add);
+        notes.addAll(context.unmet().notes());
+        obstacles.addAll(context.unmet().obstacles());
         return PlanHeader.builder(
                         source,
                         target.identity(),

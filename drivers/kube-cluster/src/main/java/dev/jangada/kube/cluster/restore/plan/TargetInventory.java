@@ -8,6 +8,7 @@ import dev.jangada.kube.cluster.restore.apply.DriftDetector;
 import dev.jangada.kube.cluster.restore.apply.TerminationWait;
 import dev.jangada.kube.cluster.restore.source.CustomResourceDefinitions;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.cluster.storage.NodeAffinity;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
@@ -37,6 +38,7 @@ final class TargetInventory {
     private final Map<String, String> blockers = new HashMap<>();
     private final Map<String, ClaimRef> volumes = new HashMap<>();
     private final Map<String, JsonNode> affinities = new HashMap<>();
+    private final Set<String> retainedVolumes = new HashSet<>();
     private final boolean volumesKnown;
     private final Set<GroupKind> webhookConvertedKinds = new HashSet<>();
     private final Set<GroupKind> terminatingKinds = new HashSet<>();
@@ -68,6 +70,9 @@ final class TargetInventory {
         this.volumesKnown = readAll(target.source(), RestoredKinds.PV, volume -> {
             ObjectNode tree = volume.tree();
             JsonNode claimRef = tree.path("spec").path("claimRef");
+            if (VolumeBodies.isRetained(volume)) {
+                retainedVolumes.add(volume.name());
+            }
             if (NodeAffinity.isRequired(tree)) {
                 tree.withObjectProperty("spec").retain("nodeAffinity");
                 affinities.put(volume.name(), tree.retain("spec"));
@@ -130,6 +135,11 @@ final class TargetInventory {
 
     boolean hasVolume(String name) {
         return volumes.containsKey(name);
+    }
+
+    /** Whether a volume exists, and Retain is its own reclaim policy. */
+    boolean isRetained(String volume) {
+        return retainedVolumes.contains(volume);
     }
 
     /** Whether the user may list volumes. If not, a volume may exist although {@link #hasVolume} is false. */

@@ -8,7 +8,6 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.KubeObject;
@@ -17,13 +16,10 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.sanitize.RestoreHints;
 import dev.jangada.kube.model.sanitize.Sanitizer;
-import dev.jangada.kube.model.transform.HelmRelease;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Turns an object of the source into the object that the target should have: sanitized, at an API version that the target serves, changed as
@@ -88,8 +84,8 @@ public final class DesiredState {
     }
 
     /**
-     * Converts an object as the consequences of its entry say. They name what the copied record of a Helm release omits, and whether a
-     * class loses its mark as the default. Both depend on the target as it was before the restore.
+     * Converts an object as the consequences of its entry say. They name the {@link Adjustments}, which depend on the target as it was
+     * before the restore.
      */
     public Result of(KubeObject object, ResourceKind kind, List<Consequence> consequences) {
         try {
@@ -107,8 +103,7 @@ public final class DesiredState {
                 }
                 case Sanitizer.Kept(KubeObject kept) ->
                     convert(kept, kind)
-                            .<Result>map(converted ->
-                                    new Ready(transform(object.key(), omit(converted, consequences), kind)))
+                            .<Result>map(converted -> new Ready(transform(object.key(), converted, kind, consequences)))
                             .orElseGet(() -> impossible(kept));
             };
         } catch (Problem problem) {
@@ -129,26 +124,10 @@ public final class DesiredState {
                 .orElseGet(() -> Reason.of(RestoreMessage.VERSION_NOT_SERVED, object.apiVersion())));
     }
 
-    private static KubeObject omit(KubeObject object, List<Consequence> consequences) {
-        if (consequences.stream().anyMatch(consequence -> consequence.type() == ConsequenceType.DEFAULT_KEPT)) {
-            ObjectNode tree = object.tree();
-            DefaultMark.remove(tree);
-            return KubeObject.of(tree);
-        }
-        Set<ObjectKey> omitted = consequences.stream()
-                .filter(consequence -> consequence.type() == ConsequenceType.HELM_COPY_OMITS)
-                .map(Consequence::object)
-                .collect(Collectors.toSet());
-        if (omitted.isEmpty()) {
-            return object;
-        }
+    private KubeObject transform(
+            ObjectKey original, KubeObject object, ResourceKind kind, List<Consequence> consequences) {
         ObjectNode tree = object.tree();
-        HelmRelease.remove(tree, omitted);
-        return KubeObject.of(tree);
-    }
-
-    private KubeObject transform(ObjectKey original, KubeObject object, ResourceKind kind) {
-        ObjectNode tree = object.tree();
+        Adjustments.beforeMappings(tree, consequences);
         if (!options.has(RestoreFlag.VERBATIM)) {
             // The applier takes these from the source's object.
             tree.remove("status");
@@ -159,6 +138,7 @@ public final class DesiredState {
             }
         }
         transform.apply(original, tree);
+        Adjustments.afterMappings(original, tree, consequences);
         if (!kind.namespaced() && tree.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove("namespace");
         }

@@ -116,6 +116,13 @@ public final class VolumeBodies {
         }
     }
 
+    /** Whether the own policy of a PersistentVolume or VolumeSnapshotContent is Retain. */
+    public static boolean isRetained(KubeObject volume) {
+        JsonNode tree = volume.tree();
+        return tree.at("/spec/deletionPolicy").asText(policy(tree)).equals(RETAIN)
+                && !tree.at("/metadata/annotations").has(RECLAIM_POLICY);
+    }
+
     private static String policy(JsonNode volume) {
         return volume.path("spec").path(POLICY_FIELD).asText(RETAIN);
     }

@@ -1,0 +1,32 @@
+package dev.jangada.kube.cluster.restore.analysis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.ObjectKey;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the ConfigMaps, Secrets and PVCs that a Pod, a workload or a custom resource names, even as optional. */
+public final class UsedObjects {
+    private UsedObjects() {}
+
+    /** The objects that the spec of an object in a namespace names. */
+    public static Set<ObjectKey> of(String namespace, JsonNode object) {
+        JsonNode spec = object.path("spec");
+        var uses = new HashSet<ObjectKey>();
+        for (String field :
+                List.of("configMap", "configMapRef", "configMapKeyRef", "secret", "secretRef", "secretKeyRef")) {
+            GroupKind kind = field.startsWith("secret") ? Kinds.SECRET : Kinds.CONFIG_MAP;
+            for (JsonNode reference : spec.findValues(field)) {
+                String name = reference
+                        .path("name")
+                        .asText(reference.path("secretName").asText());
+                uses.add(new ObjectKey(kind, namespace, name));
+            }
+        }
+        spec.findValuesAsText("claimName").forEach(name -> uses.add(new ObjectKey(RestoredKinds.PVC, namespace, name)));
+        return uses;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.jangada.kube.cluster.restore.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
+import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer.Origin;
+import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.source.SourceObjects;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
+import dev.jangada.kube.cluster.storage.StorageLocation;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.sanitize.VolumeSnapshots;
+import java.util.Optional;
+
+/** Protects storage that another cluster may still use, or that an administrator has set to Retain. Thread-safe. */
+final class SharedStorage {
+    private final RestoreOptions options;
+    private final Origin origin;
+    private final SourceObjects objects;
+    private final TargetInventory inventory;
+    private final DataRules data;
+
+    SharedStorage(
+            RestoreOptions options, Origin origin, SourceObjects objects, TargetInventory inventory, DataRules data) {
+        this.options = options;
+        this.origin = origin;
+        this.objects = objects;
+        this.inventory = inventory;
+        this.data = data;
+    }
+
+    /** Present if a PersistentVolume or VolumeSnapshotContent of the source gets the policy Retain instead of its own. */
+    Optional<Consequence> retained(KubeObject source) {
+        boolean isVolume = source.groupKind().equals(RestoredKinds.PV);
+        if (options.has(RestoreFlag.VERBATIM)
+                || !(isVolume || source.groupKind().equals(VolumeSnapshots.CONTENT))) {
+            return Optional.empty();
+        }
+        boolean mayBeShared = origin == Origin.OTHER_CLUSTER
+                || (origin == Origin.UNKNOWN
+                        && FormerVolume.isProvisioned(source.tree())
+                        && !inventory.hasVolume(source.name()));
+        return (mayBeShared || (isVolume && inventory.isRetained(source.name()))) && !VolumeBodies.isRetained(source)
+                ? Optional.of(new Consequence(ConsequenceType.VOLUME_RETAINED, source.key(), ""))
+                : Optional.empty();
+    }
+
+    /** Present if an object is a PVC that is bound to the storage that it has in the source cluster. Each cluster has its own nodes. */
+    Optional<Consequence> ofClaim(KubeObject desired) {
+        if (origin != Origin.OTHER_CLUSTER || !desired.groupKind().equals(RestoredKinds.PVC)) {
+            return Optional.empty();
+        }
+        String name = desired.tree().at("/spec/volumeName").asText("");
+        Optional<KubeObject> original =
+                name.isEmpty() ? Optional.empty() : objects.get(new ObjectKey(RestoredKinds.PV, "", name));
+        return original.flatMap(volume -> {
+            JsonNode spec = data.inTarget(volume).path("spec");
+            Optional<StorageLocation> location = StorageLocation.of(spec);
+            boolean isShared = location.equals(StorageLocation.of(volume.tree().path("spec")))
+                    && location.filter(StorageLocation::isOnNode).isEmpty()
+                    && !spec.path("accessModes")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .allMatch("ReadOnlyMany"::equals);
+            String where = location.map(StorageLocation::toString).orElse(name);
+            return Optional.of(new Consequence(ConsequenceType.SHARED_VOLUME, desired.key(), where))
+                    .filter(_ -> isShared);
+        });
+    }
+}
