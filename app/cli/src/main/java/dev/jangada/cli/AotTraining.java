@@ -81,13 +81,14 @@ public final class AotTraining {
             String dump = scratch.resolve("dump").toString();
             run(terminal, "get", "cm", "-A", "--kubeconfig", kubeconfig);
             String settings = scratch.resolve("jangada/demo/jangada.yaml").toString();
-            run(terminal, "backup", "create", "--config", settings, "--kubeconfig", kubeconfig);
-            run(terminal, "backup", "list", "--config", settings);
-            // This server has no nodes, so the exit code is not 0.
-            Main.run(terminal, "status", "--config", settings, "--kubeconfig", kubeconfig);
             // The second one reuses the objects of the first.
             backUpEtcd(terminal, settings, snapshot);
             backUpEtcd(terminal, settings, snapshot);
+            // This server is not the cluster of the demo.
+            run(terminal, "backup", "create", "--new-cluster", "--config", settings, "--kubeconfig", kubeconfig);
+            run(terminal, "backup", "list", "--config", settings);
+            // This server has no nodes, so the exit code is not 0.
+            Main.run(terminal, "status", "--config", settings, "--kubeconfig", kubeconfig);
             run(terminal, "dump", dump, "--kubeconfig", kubeconfig);
             run(
                     terminal,
