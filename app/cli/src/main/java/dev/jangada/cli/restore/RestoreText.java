@@ -129,7 +129,7 @@ final class RestoreText implements RestoreOutput {
         if (wrote(report)) {
             header.notes().stream()
                     .filter(note ->
-                            note.message().concernsLaterUse() || note.message().leavesIncomplete())
+                            note.message().concernsLaterUse() || note.message().leavesIncomplete(header.options()))
                     .forEach(note -> terminal.say(RestoreCommandMessage.RESTORE_NOTE, note.in(terminal.locale())));
             DataText.printDumps(terminal, header.notes());
         }

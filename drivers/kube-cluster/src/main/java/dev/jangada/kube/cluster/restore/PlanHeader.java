@@ -152,6 +152,7 @@ public record PlanHeader(
 
         /** Sets {@link PlanHeader#notes()}. */
         public Builder notes(List<Reason> value) {
+            assert value.stream().allMatch(note -> note.message().mayBeNote()) : "a note has no outcome: " + value;
             this.notes = value;
             return this;
         }
@@ -241,7 +242,7 @@ public record PlanHeader(
     public boolean isWhole() {
         return incomplete.isEmpty()
                 && count(Action.CANNOT) == 0
-                && notes.stream().noneMatch(note -> note.message().leavesIncomplete());
+                && notes.stream().noneMatch(note -> note.message().leavesIncomplete(options));
     }
 
     public boolean hasNote(RestoreMessage message) {

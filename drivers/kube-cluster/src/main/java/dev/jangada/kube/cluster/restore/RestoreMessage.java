@@ -1,7 +1,10 @@
 package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Warning;
 import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The sentences of a restore. Those in a {@link Reason} are stored in plans and journals, by their codes. */
 public enum RestoreMessage implements Message, Coded {
@@ -19,8 +22,8 @@ public enum RestoreMessage implements Message, Coded {
     SNAPSHOT_OF_OTHER("snapshot-of-other"),
     SNAPSHOT_CONTENT_MISSING("snapshot-content-missing"),
     NEEDED("needed"),
-    CLUSTER_SCOPE("cluster-scope"),
-    FIELD_MANAGERS_UNKNOWN("field-managers-unknown"),
+    CLUSTER_SCOPE("cluster-scope", Warning.Outcome.NOTED),
+    FIELD_MANAGERS_UNKNOWN("field-managers-unknown", Warning.Outcome.NOTED),
     WITHOUT_NAMESPACE("without-namespace"),
     DESELECTED("deselected"),
     PVC_DESELECTED("pvc-deselected"),
@@ -44,7 +47,7 @@ public enum RestoreMessage implements Message, Coded {
     SENDS_OBJECTS("sends-objects"),
     SENDS_REQUESTS("sends-requests"),
     REACHES_HOST("reaches-host"),
-    OWNERS_OUTSIDE("owners-outside"),
+    OWNERS_OUTSIDE("owners-outside", Warning.Outcome.NOTED),
     OWNER_MISSING("owner-missing"),
     NODE_PORT_TAKEN("node-port-taken"),
     ADDRESS_TAKEN("address-taken"),
@@ -68,22 +71,22 @@ public enum RestoreMessage implements Message, Coded {
     USERS_UNKNOWN("users-unknown"),
     NOT_EMPTY("not-empty"),
     CONTENT_UNKNOWN("content-unknown"),
-    WEBHOOK_DOWN("webhook-down"),
-    WEBHOOKS_UNKNOWN("webhooks-unknown"),
+    WEBHOOK_DOWN("webhook-down", Warning.Outcome.HELD_BACK),
+    WEBHOOKS_UNKNOWN("webhooks-unknown", Warning.Outcome.NOTED),
     OBSTACLES("obstacles"),
     PLANNED_ONLY("planned-only"),
     NO_CLAIM("no-claim"),
     CLAIM_HAS_OTHER("claim-has-other"),
     CLAIM_CLASS("claim-class"),
     CLAIM_SIZE("claim-size"),
-    RUNNING_REVISION_KEPT("running-revision-kept"),
-    RUNNING_REVISION_LOST("running-revision-lost"),
-    RUNNING_REVISION_NOT_SET("running-revision-not-set"),
-    PAUSED_WITHOUT_PODS("paused-without-pods"),
-    FINISHED_RESOURCES("finished-resources"),
-    SOURCE_TERMINATING("source-terminating"),
-    STATUS_DROPPED("status-dropped"),
-    STATUS_NOT_IN_SOURCE("status-not-in-source"),
+    RUNNING_REVISION_KEPT("running-revision-kept", Warning.Outcome.PUT_RIGHT),
+    RUNNING_REVISION_LOST("running-revision-lost", Warning.Outcome.NOTED),
+    RUNNING_REVISION_NOT_SET("running-revision-not-set", Warning.Outcome.NOTED),
+    PAUSED_WITHOUT_PODS("paused-without-pods", Warning.Outcome.NOTED),
+    FINISHED_RESOURCES("finished-resources", Warning.Outcome.PUT_RIGHT),
+    SOURCE_TERMINATING("source-terminating", Warning.Outcome.HELD_BACK),
+    STATUS_DROPPED("status-dropped", Warning.Outcome.NOTED),
+    STATUS_NOT_IN_SOURCE("status-not-in-source", Warning.Outcome.NOTED),
     STATUS_REFUSED("status-refused"),
     CLAIM_MODE("claim-mode"),
     PVC_HAS_OTHER_VOLUME("pvc-has-other-volume"),
@@ -91,34 +94,34 @@ public enum RestoreMessage implements Message, Coded {
     HELD_BACK("held-back"),
     OBJECTS_HELD_BACK("objects-held-back"),
     OBJECTS_UNUSABLE("objects-unusable"),
-    NAMED_OBJECT_DIFFERS("named-object-differs"),
-    NAMED_PVC_KEPT("named-pvc-kept"),
+    NAMED_OBJECT_DIFFERS("named-object-differs", Warning.Outcome.HELD_BACK),
+    NAMED_PVC_KEPT("named-pvc-kept", Warning.Outcome.HELD_BACK),
     KNOWN_DANGER("known-danger"),
     DANGER_IN_USE("danger-in-use"),
     HELM_RELEASE_EXISTS("helm-release-exists"),
     HELM_RECORD_OF_ORIGINAL("helm-record-of-original"),
     HELM_OTHER_REVISION("helm-other-revision"),
     HELM_RECORD_UNREADABLE("helm-record-unreadable"),
-    SYSTEM_OBJECTS_MISSING("system-objects-missing"),
+    SYSTEM_OBJECTS_MISSING("system-objects-missing", Warning.Outcome.NOTED),
     STARTS("starts"),
     OVERWRITES("overwrites"),
     DATA_SET_FAILED("data-set-failed"),
     DATA_SET_BLOCKED("data-set-blocked"),
     DATA_SET_BEGUN("data-set-begun"),
-    DATA_OTHER_REPLICAS("data-other-replicas"),
-    DATA_REPLICAS_WITHOUT_BACKUP("data-replicas-without-backup"),
-    DATA_SET_INCOMPLETE("data-set-incomplete"),
-    DATA_SET_NOT_BOUND("data-set-not-bound"),
-    DATA_SET_APART("data-set-apart"),
+    DATA_OTHER_REPLICAS("data-other-replicas", Warning.Outcome.NOTED),
+    DATA_REPLICAS_WITHOUT_BACKUP("data-replicas-without-backup", Warning.Outcome.NOTED),
+    DATA_SET_INCOMPLETE("data-set-incomplete", Warning.Outcome.HELD_BACK),
+    DATA_SET_NOT_BOUND("data-set-not-bound", Warning.Outcome.NOTED),
+    DATA_SET_APART("data-set-apart", Warning.Outcome.NOTED),
     DATA_WARNING("data-warning"),
     VOLUME_REPLACED("volume-replaced"),
     VOLUME_NOT_NEEDED("volume-not-needed"),
     CREATES_EMPTY_PVC("creates-empty-pvc"),
     DATA_MISSING("data-missing"),
-    DATA_KEPT("data-kept"),
-    DATA_DUMP("data-dump"),
-    DATA_DUMP_WITHOUT_CLIENT("data-dump-without-client"),
-    DATA_HOOK_SKIPPED("data-hook-skipped"),
+    DATA_KEPT("data-kept", Warning.Outcome.NOTED),
+    DATA_DUMP("data-dump", Warning.Outcome.NOTED),
+    DATA_DUMP_WITHOUT_CLIENT("data-dump-without-client", Warning.Outcome.NOTED),
+    DATA_HOOK_SKIPPED("data-hook-skipped", Warning.Outcome.NOTED),
     DATA_AWAITED("data-awaited"),
     DATA_MANUAL_VOLUME_WITHOUT_NODE("data-manual-volume-without-node"),
     DATA_PVC_EXISTS_ALREADY("data-pvc-exists-already"),
@@ -153,7 +156,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NOT_SAVED("data-not-saved"),
     DATA_HOOK_FAILED("data-hook-failed"),
     DATA_DUMP_FAILED("data-dump-failed"),
-    DATA_UNLOGGED_TABLES("data-unlogged-tables"),
+    DATA_UNLOGGED_TABLES("data-unlogged-tables", Warning.Outcome.PUT_RIGHT),
     DATA_VOLUME_GONE("data-volume-gone"),
     AWAITING_CLASS("awaiting-class"),
     AWAITING_OLD_VOLUMES("awaiting-old-volumes"),
@@ -165,11 +168,11 @@ public enum RestoreMessage implements Message, Coded {
     CLASS_HAS_ONE_VOLUME("class-has-one-volume"),
     NO_PVC_SELECTED("no-pvc-selected"),
     DATA_NO_BACKUP("data-no-backup"),
-    DATA_WITHOUT_BACKUP("data-without-backup"),
+    DATA_WITHOUT_BACKUP("data-without-backup", Warning.Outcome.HELD_BACK),
     DATA_LOST_WITHOUT_BACKUP("data-lost-without-backup"),
     DATA_SHOW_CLAIMS("data-show-claims"),
-    DATA_OLD_VOLUMES("data-old-volumes"),
-    DATA_OTHER_CLASS("data-other-class"),
+    DATA_OLD_VOLUMES("data-old-volumes", Warning.Outcome.PUT_RIGHT),
+    DATA_OTHER_CLASS("data-other-class", Warning.Outcome.NOTED),
     DATA_CLAIMED("data-claimed"),
     DATA_NOT_CLAIMED_YET("data-not-claimed-yet"),
     DATA_SAME_VOLUME("data-same-volume"),
@@ -189,23 +192,46 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NOT_CLAIMED("data-not-claimed"),
     AWAITING_HELPERS("awaiting-helpers"),
     AWAITING_USERS("awaiting-users"),
-    HELM_PENDING("helm-pending"),
-    CLASS_MISSING("class-missing"),
-    CLASS_NOT_SERVED("class-not-served"),
-    CLASS_DIFFERS("class-differs"),
-    SHARED_OBJECT_MISSING("shared-object-missing"),
-    OBJECTS_MISSING("objects-missing"),
-    HELM_OBJECTS_MISSING("helm-objects-missing"),
-    BINDINGS_MISSING("bindings-missing"),
-    DEFINITIONS_WITHOUT_OPERATOR("definitions-without-operator"),
-    NO_MATCHING_NODE("no-matching-node"),
+    HELM_PENDING("helm-pending", Warning.Outcome.PUT_RIGHT),
+    CLASS_MISSING("class-missing", Warning.Outcome.HELD_BACK),
+    CLASS_NOT_SERVED("class-not-served", Warning.Outcome.NOTED),
+    CLASS_DIFFERS("class-differs", Warning.Outcome.NOTED),
+    SHARED_OBJECT_MISSING("shared-object-missing", Warning.Outcome.HELD_BACK),
+    OBJECTS_MISSING("objects-missing", Warning.Outcome.HELD_BACK),
+    OBJECTS_MISSING_IN_SOURCE("objects-missing-in-source", Warning.Outcome.NOTED),
+    HELM_OBJECTS_MISSING("helm-objects-missing", Warning.Outcome.NOTED),
+    BINDINGS_MISSING("bindings-missing", Warning.Outcome.NOTED),
+    DEFINITIONS_WITHOUT_OPERATOR("definitions-without-operator", Warning.Outcome.NOTED),
+    NO_MATCHING_NODE("no-matching-node", Warning.Outcome.HELD_BACK),
     NO_SUCH_RELEASE("no-such-release"),
     WHICH_RELEASE("which-release");
 
     private final String code;
 
+    private final Warning.@Nullable Outcome outcome;
+
     RestoreMessage(String code) {
+        this(code, null);
+    }
+
+    RestoreMessage(String code, Warning.@Nullable Outcome outcome) {
         this.code = code;
+        this.outcome = outcome;
+    }
+
+    /** Present for a warning in the header of a plan. */
+    public Optional<Warning.Outcome> outcome() {
+        return Optional.ofNullable(outcome);
+    }
+
+    /** Whether it may be a note of a plan: it has an outcome, quotes or counts warnings that have one, or names no danger. */
+    boolean mayBeNote() {
+        return switch (this) {
+            case BECAUSE, DATA_WARNING, OBJECTS_HELD_BACK, OBJECTS_UNUSABLE -> true;
+            case UNDOES, STARTS, OVERWRITES, DATA_SHOW_CLAIMS -> true;
+            case STEPS_OF_LONGHORN, OLD_VOLUMES_OF_LONGHORN, STEPS_OF_ROOK -> true;
+            default -> outcome != null;
+        };
     }
 
     @Override
@@ -228,11 +254,15 @@ public enum RestoreMessage implements Message, Coded {
     }
 
     /** Whether a note says that the user does not get all that was asked for, even if every write succeeds. */
-    public boolean leavesIncomplete() {
-        return this == OBJECTS_HELD_BACK
-                || this == OBJECTS_UNUSABLE
-                || this == NAMED_OBJECT_DIFFERS
-                || this == NAMED_PVC_KEPT;
+    public boolean leavesIncomplete(RestoreOptions options) {
+        return switch (this) {
+            case OBJECTS_HELD_BACK, OBJECTS_UNUSABLE, NAMED_OBJECT_DIFFERS, NAMED_PVC_KEPT -> true;
+            // What the target lacks can be added before a start.
+            default ->
+                outcome == Warning.Outcome.HELD_BACK
+                        && !options.has(RestoreFlag.FORCE)
+                        && !options.has(RestoreFlag.STOPPED);
+        };
     }
 
     /** Whether a note is about a database dump. Its arguments are the dump and a command, with which the sentence ends. */

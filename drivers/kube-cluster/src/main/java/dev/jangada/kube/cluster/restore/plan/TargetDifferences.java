@@ -75,12 +75,14 @@ final class TargetDifferences {
                         key.toString(),
                         String.valueOf(needed.get(key)),
                         listed(all(key.groupKind()).orElse(List.of()).stream().map(KubeObject::name)))));
-        note(
-                RestoreMessage.OBJECTS_MISSING,
-                missing.stream()
-                        .filter(key ->
-                                !key.namespace().isEmpty() || key.groupKind().equals(RestoredKinds.CLUSTER_ROLE))
-                        .map(key -> key + " (" + needed.get(key) + ")"));
+        Map<Boolean, List<String>> wasBroken = missing.stream()
+                .filter(key -> !key.namespace().isEmpty() || key.groupKind().equals(RestoredKinds.CLUSTER_ROLE))
+                .collect(Collectors.partitioningBy(
+                        this::lackedInSourceToo,
+                        Collectors.mapping(key -> key + " (" + needed.get(key) + ")", Collectors.toList())));
+        wasBroken.forEach((inSourceToo, objects) -> note(
+                inSourceToo ? RestoreMessage.OBJECTS_MISSING_IN_SOURCE : RestoreMessage.OBJECTS_MISSING,
+                objects.stream()));
     }
 
     private void checkClass(ClassKind kind, ObjectKey key, ObjectKey user) {
