@@ -54,7 +54,12 @@ final class RuntimeFiles {
                                 directory.resolve(archive),
                                 out -> stored.archive(List.of(image), _ -> true, out, _ -> {}));
                     }
-                    lines.append(archive).append(' ').append(image.name()).append('\n');
+                    lines.append(archive)
+                            .append(' ')
+                            .append(image.name())
+                            .append(' ')
+                            .append(stored.platform(image))
+                            .append('\n');
                 }
             }
             AtomicFile.create(

@@ -24,8 +24,8 @@ send() {
 # Imports the images of the control plane, except those whose names a host has. kubeadm pulls what is still missing.
 import_images() {
   [ -f "images/$1.txt" ] && present=$(on "$1" ctr --namespace=k8s.io images list --quiet </dev/null) || return 0
-  while read -r archive name; do
-    echo "$present" | grep -qxF -- "$name" || on "$1" ctr --namespace=k8s.io images import - <"images/$archive" >/dev/null || :
+  while read -r archive name platform; do
+    echo "$present" | grep -qxF -- "$name" || on "$1" ctr --namespace=k8s.io images import "--platform=$platform" - <"images/$archive" >/dev/null || :
   done <"images/$1.txt"
 }
 

@@ -134,11 +134,12 @@ final class Containerd {
     /**
      * Imports an archive.
      *
+     * @param platform the only one whose blobs it has
      * @param bytes its size
      */
-    void load(long bytes, RemoteScript.Producer archive) {
+    void load(String platform, long bytes, RemoteScript.Producer archive) {
         requireRoom(SIZE_ON_NODE * bytes);
-        remote().write(script("import"), archive);
+        remote().write(script("import", platform), archive);
     }
 
     private void requireRoom(long bytes) {

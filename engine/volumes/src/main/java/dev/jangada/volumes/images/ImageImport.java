@@ -90,6 +90,7 @@ public record ImageImport(int imported, List<Problem> failures) {
             StoredImages stored, StoredImage image, Containerd containerd, Set<String> present, String node) {
         try {
             containerd.load(
+                    stored.platform(image),
                     image.bytes(),
                     out -> stored.archive(List.of(image), name -> !present.contains(name), out, _ -> {}));
         } catch (Problem problem) {

@@ -187,14 +187,31 @@ public final class StoredImages {
     /** The blobs of an image begin with its indexes, which its manifest follows. */
     private JsonNode manifest(StoredImage image) throws IOException {
         for (String file : image.blobs()) {
-            try (InputStream document = read(blob(file))) {
-                JsonNode json = Json.mapper().readTree(document);
-                if (json.path("manifests").isEmpty()) {
-                    return json;
-                }
+            JsonNode json = document(file);
+            if (json.path("manifests").isEmpty()) {
+                return json;
             }
         }
         throw new Problem(ExitCode.CORRUPT, ImageMessage.IMAGE_LIST_UNREADABLE);
+    }
+
+    /**
+     * What {@code ctr images import --platform} needs for an image.
+     *
+     * @throws Problem if the repository cannot be read
+     */
+    public String platform(StoredImage image) {
+        try {
+            return Layout.platform(image, this::document);
+        } catch (IOException e) {
+            throw new Problem(e, ExitCode.CORRUPT, ImageMessage.IMAGE_LIST_UNREADABLE);
+        }
+    }
+
+    private JsonNode document(String file) throws IOException {
+        try (InputStream content = read(blob(file))) {
+            return Json.mapper().readTree(content);
+        }
     }
 
     private static String path(JsonNode descriptor) {

@@ -5,21 +5,22 @@
 #   fetch IMAGE   downloads it into a containerd namespace that the kubelet does not use, and prints it
 #   release       deletes those downloads
 #   space STORE   prints the size of its file system and the free space, in KiB
-#   import        imports the archive on standard input
+#   import [PLATFORM]   imports the archive on standard input, which has only that platform, by default the node's
 set -eu
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/opt/bin:/var/lib/rancher/rke2/bin
 export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1
-CONTAINERD_ADDRESS=/run/k3s/containerd/containerd.sock
+CONTAINERD_ADDRESS=/run/k3s/containerd/containerd.sock k0s=''
 hosts=$(echo /var/lib/rancher/*/agent/etc/containerd/certs.d)
-[ -S "$CONTAINERD_ADDRESS" ] || CONTAINERD_ADDRESS=/run/containerd/containerd.sock hosts=/etc/containerd/certs.d
+[ -S "$CONTAINERD_ADDRESS" ] || CONTAINERD_ADDRESS=/run/k0s/containerd.sock hosts=/etc/k0s/containerd.d/certs.d k0s=k0s
+[ -S "$CONTAINERD_ADDRESS" ] || CONTAINERD_ADDRESS=/run/containerd/containerd.sock hosts=/etc/containerd/certs.d k0s=''
 export CONTAINERD_ADDRESS
 
 client() {
   # A Job has its own programs in the place of the node's.
   if [ "$(readlink /proc/self/ns/mnt)" = "$(readlink /proc/1/ns/mnt)" ]; then
-    ${in_place:-} ctr --namespace "$@"
+    ${in_place:-} ${k0s:+k0s} ctr --namespace "$@"
   else
-    ${in_place:-} nsenter --target=1 --mount -- ctr --namespace "$@"
+    ${in_place:-} nsenter --target=1 --mount -- ${k0s:+k0s} ctr --namespace "$@"
   fi
 }
 
@@ -66,5 +67,5 @@ case $1 in
     ;;
   release) release ;;
   space) stat -f -c '%b %a %S' -- "$2" | awk '{printf "%.0f %.0f\n", $1 * $3 / 1024, $2 * $3 / 1024}' ;;
-  import) client k8s.io images import - >/dev/null ;;
+  import) client k8s.io images import --platform "${2:-linux/$(uname -m)}" - >/dev/null ;;
 esac
