@@ -315,6 +315,30 @@ class SuggestedCommandsTest {
         }
     }
 
+    /** This cluster has no node that could supply the image. */
+    @Test
+    void onlyTheImagesOfARegistryInTheClusterAreWantedByDefault() throws IOException {
+        configure("volumes: true");
+        var _ = CLUSTER.kubectl(
+                        "create",
+                        "deployment",
+                        "web",
+                        "-n",
+                        "default",
+                        "--replicas=0",
+                        "--image=localhost:5000/web:1",
+                        "--image=postgres:17")
+                .orFail();
+        try {
+            user.must("backup", "create");
+
+            assertThat(advice.text(FindingType.IMAGE_GAPS)).contains("1 image is not stored (localhost:5000/web:1)");
+        } finally {
+            var _ = CLUSTER.kubectl("delete", "deployment", "web", "-n", "default")
+                    .orFail();
+        }
+    }
+
     @Test
     void unsentNotification() throws IOException {
         try (FakeReceiver webhook = FakeReceiver.start()) {
