@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
+import dev.jangada.kube.cluster.KubeconfigContext;
+import dev.jangada.kube.cluster.LiveCluster;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
@@ -13,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -191,6 +196,57 @@ class MoveObjectsTest {
                 .strip());
 
         assertThat(get(target, "risky", "ingress/web", "{..host}")).isEqualTo("shop.example.net");
+    }
+
+    @Test
+    void theSourceRetainsTheDisksOnWhichTheTargetStarts() throws IOException {
+        kubectl(source, "create namespace disks");
+        kubectl(source, "create deployment db --image db -n disks");
+        apply(source, "disks", """
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: disk}
+                spec:
+                  {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Delete,
+                   csi: {driver: disks.example.org, volumeHandle: one}, claimRef: {namespace: disks, name: data}}
+                ---
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: disk}
+                """);
+        try (ControlPlane binding = ControlPlane.start()) {
+            TwoClusterKubeconfig.write(
+                    Files.createDirectories(home.resolve(".kube")).resolve("config"), source, binding);
+            String options = " --cluster old --to live:target --wait-for-pods 0s";
+            String policy = "{.spec.persistentVolumeReclaimPolicy}";
+
+            assertThat(run("backup create --cluster old").code()).isIn(0, 3);
+            String report = must("restore --from backup:latest -n disks --stopped" + options);
+            assertThat(get(source, "disks", "pv/disk", policy)).isEqualTo("Delete");
+
+            CliResult start = run(report.replaceFirst("(?s).*jangada (restore start \\S+).*", "$1 --force") + options);
+            assertThat(get(source, "disks", "pv/disk", policy))
+                    .as(report + start.err())
+                    .isEqualTo("Retain");
+
+            // As after a move in which the provisioner has chosen the directory of the source.
+            List<ControlPlane> both = List.of(source, binding);
+            both.forEach(cluster ->
+                    kubectl(cluster, "patch pv/disk -p {\"spec\":{\"persistentVolumeReclaimPolicy\":\"Delete\"}}"));
+            try (LiveSource one = open(source);
+                    LiveSource other = open(binding)) {
+                new Application(one, List.of("disks"))
+                        .retainVolumesSharedWith(new Application(other, List.of("disks")));
+            }
+            assertThat(both)
+                    .map(cluster -> get(cluster, "disks", "pv/disk", policy))
+                    .containsOnly("Retain");
+        }
+    }
+
+    private static LiveSource open(ControlPlane cluster) {
+        return LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"));
     }
 
     private List<String> obstacles(String move) throws IOException {

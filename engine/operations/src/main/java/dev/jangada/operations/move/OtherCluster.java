@@ -39,6 +39,10 @@ record OtherCluster(Sides sides, StepRestores restores) implements Destination {
             sides.requireTargetStopped();
             restores.steps().last(Steps.Kind.OBJECTS).ifPresent(this::finish);
             List<RestoreReport.Failure> failures = restoreObjects(backup);
+            try (LiveSource source = sides.openSource();
+                    LiveSource target = sides.openTarget()) {
+                sides.application(source).retainVolumesSharedWith(sides.application(target));
+            }
             // A PVC that an interrupted copy has partly written can change only when it is complete again.
             restores.requireNone(failures.stream()
                     .filter(failure -> failure.reason().message() != RestoreMessage.DATA_INCOMPLETE)

@@ -196,6 +196,7 @@ public final class ApplyRestore {
         var source = new RestoreSource(
                 cluster, restore, origin, data.map(DataSession::backups).orElse(List.of()));
         source.keep();
+        SourceClusterVolumes.retain(cluster, restore);
         Instant begun = Instant.now();
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;

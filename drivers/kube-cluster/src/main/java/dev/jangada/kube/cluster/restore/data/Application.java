@@ -9,7 +9,9 @@ import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.target.Throttle;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.cluster.storage.StorageLocation;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -22,6 +24,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -101,6 +104,46 @@ public final class Application {
     /** The PersistentVolume of a PVC. */
     public Optional<KubeObject> volumeOf(KubeObject pvc) {
         return cluster.kinds().find(RestoredKinds.PV).flatMap(kind -> cluster.get(kind, "", DataMarks.volumeName(pvc)));
+    }
+
+    /**
+     * Sets the policy Retain on both sides where a PVC has the storage of its namesake in another cluster, as with a provisioner that names
+     * directories after PVCs.
+     */
+    public void retainVolumesSharedWith(Application other) {
+        Map<ObjectKey, KubeObject> theirs =
+                other.pvcs().stream().collect(Collectors.toMap(KubeObject::key, pvc -> pvc));
+        for (KubeObject pvc : pvcs()) {
+            Optional<KubeObject> own = volumeOf(pvc);
+            Optional<KubeObject> twin =
+                    Optional.ofNullable(theirs.get(pvc.key())).flatMap(other::volumeOf);
+            Optional<StorageLocation> location = own.flatMap(Application::onNetwork);
+            if (location.isPresent() && location.equals(twin.flatMap(Application::onNetwork))) {
+                var _ = retainShared(own.orElseThrow().name());
+                var _ = other.retainShared(twin.orElseThrow().name());
+            }
+        }
+    }
+
+    /** Gives a PersistentVolume the policy Retain for good, if another cluster can reach its storage. Returns whether that has changed it. */
+    public boolean retainShared(String name) {
+        String policy = "persistentVolumeReclaimPolicy";
+        Optional<KubeObject> volume = cluster.kinds()
+                .find(RestoredKinds.PV)
+                .flatMap(kind -> cluster.get(kind, "", name))
+                .filter(found -> onNetwork(found).isPresent())
+                .filter(found ->
+                        !found.tree().path("spec").path(policy).asText().equals("Retain")
+                                || found.tree().at("/metadata/annotations").has(VolumeBodies.RECLAIM_POLICY));
+        volume.ifPresent(found -> update(found.key(), tree -> {
+            tree.withObjectProperty("spec").put(policy, "Retain");
+            tree.withObject("/metadata/annotations").remove(VolumeBodies.RECLAIM_POLICY);
+        }));
+        return volume.isPresent();
+    }
+
+    private static Optional<StorageLocation> onNetwork(KubeObject volume) {
+        return StorageLocation.of(volume.tree().path("spec")).filter(location -> !location.isOnNode());
     }
 
     /** Who has started a workload or a Pod, for a message. */

@@ -1,0 +1,83 @@
+package dev.jangada.operations.restore;
+
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Action;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.data.Application;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.SourceName;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps the cluster that was backed up from deleting the disks on which a restore starts workloads in another one. */
+final class SourceClusterVolumes {
+    private static final int MAX_LISTED = 10;
+
+    private SourceClusterVolumes() {}
+
+    /** Precedes the writes of a plan. A test that only looks at its objects leaves the source as it is. */
+    static void retain(Cluster cluster, PlannedRestore restore) {
+        Optional<Plan> started = restore.plan().header().notes().stream()
+                .filter(note -> note.message() == RestoreMessage.STARTS)
+                .map(note -> note.arguments().getFirst())
+                .filter(restore.restores()::has)
+                .map(id -> Plan.open(restore.restores().open(id).plan()))
+                .findFirst();
+        RestoreOptions own = restore.plan().header().options();
+        started.or(() -> Optional.of(restore.plan()).filter(_ -> own.has(RestoreFlag.FORCE) && !own.stopsWorkloads()))
+                .filter(plan -> !plan.header().options().has(RestoreFlag.REHEARSAL))
+                .ifPresent(plan -> plan.header()
+                        .sourceCluster()
+                        .filter(uid -> !uid.equals(plan.header().target().uid()))
+                        .ifPresent(uid -> retain(cluster, uid, reattached(plan))));
+    }
+
+    private static List<String> reattached(Plan plan) {
+        var names = new ArrayList<String>();
+        plan.entries((entry, _) -> {
+            if (entry.action() == Action.CREATE && entry.kind().groupKind().equals(RestoredKinds.PV)) {
+                names.add(entry.source().name());
+            }
+        });
+        return names;
+    }
+
+    private static void retain(Cluster cluster, String uid, List<String> volumes) {
+        if (volumes.isEmpty()) {
+            return;
+        }
+        try (LiveSource live = cluster.sources().openLive(SourceName.Live.CURRENT)) {
+            if (ClusterIdentity.of(live).uid().equals(uid)) {
+                List<String> changed = volumes.stream()
+                        .filter(new Application(live, List.of())::retainShared)
+                        .toList();
+                if (!changed.isEmpty()) {
+                    cluster.notices()
+                            .announce(new Problem(
+                                    ExitCode.DONE, SourceClusterWarning.SOURCE_VOLUMES_RETAINED, listed(changed)));
+                }
+                return;
+            }
+        } catch (Problem unreachable) {
+            if (Interruption.caused(unreachable)) {
+                throw unreachable;
+            }
+            cluster.notices().detail(unreachable);
+        }
+        cluster.notices().warn(SourceClusterWarning.SOURCE_VOLUMES_UNKNOWN, listed(volumes));
+    }
+
+    private static String listed(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED)))
+                + (names.size() > MAX_LISTED ? " …" : "");
+    }
+}
