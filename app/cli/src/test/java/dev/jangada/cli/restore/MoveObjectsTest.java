@@ -249,6 +249,28 @@ class MoveObjectsTest {
         return LiveCluster.open(new KubeconfigContext(Optional.of(cluster.kubeconfig()), Optional.empty(), "live"));
     }
 
+    @Test
+    void aResourceOutsideTheClusterDoesNotGetASecondController() throws IOException {
+        kubectl(source, "create namespace cloud");
+        apply(source, "cloud", """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: buckets.example.org}
+                spec:
+                  group: example.org
+                  scope: Namespaced
+                  names: {kind: Bucket, plural: buckets}
+                  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+                """);
+        source.awaitEstablished("buckets.example.org");
+        apply(
+                source,
+                "cloud",
+                "{apiVersion: example.org/v1, kind: Bucket, metadata: {name: photos, annotations: {crossplane.io/external-name: photos}}}");
+
+        assertThat(obstacles("move -n cloud --cluster old --to new")).containsExactly("move-copy-acts");
+    }
+
     private List<String> obstacles(String move) throws IOException {
         CliResult result = run(move + " -o json");
         assertThat(result.code()).as(result.err()).isEqualTo(5);

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.Handling;
 import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
@@ -274,11 +275,29 @@ final class MovePlanner {
         }
         Plan plan = copier.plan(scratch, source, target, Optional.empty());
         plan.header().obstacles().forEach(obstacle -> obstacles.add(quoted(obstacle)));
+        checkEffects(plan);
         int impossible = copier.impossible(plan).size();
         if (impossible > 0) {
             obstacles.add(LocalizedMessage.of(MoveMessage.MOVE_IMPOSSIBLE, impossible, sides.targetName()));
         }
         return Optional.of(plan);
+    }
+
+    /** The restores of a move insist, because only one side runs. That does not help against what acts without a workload. */
+    private void checkEffects(Plan plan) {
+        var acting = new TreeSet<ObjectKey>();
+        plan.entries((entry, _) -> {
+            if (entry.action().writes()
+                    && entry.consequences().stream()
+                            .map(consequence -> consequence.type().handling())
+                            .anyMatch(handling -> handling == Handling.OMIT || handling == Handling.REFUSE)) {
+                acting.add(entry.target());
+            }
+        });
+        if (!acting.isEmpty()) {
+            holdBack(LocalizedMessage.of(
+                    MoveWarning.MOVE_COPY_ACTS, acting.first().toString(), sides.targetName()));
+        }
     }
 
     private static LocalizedMessage quoted(Reason reason) {

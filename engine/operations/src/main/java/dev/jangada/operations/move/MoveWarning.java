@@ -10,6 +10,7 @@ public enum MoveWarning implements Warning {
     MOVE_HOST_PATH(Outcome.HELD_BACK),
     MOVE_PVC_NOT_BOUND(Outcome.HELD_BACK),
     MOVE_CANNOT_STAY_STOPPED(Outcome.HELD_BACK),
+    MOVE_COPY_ACTS(Outcome.HELD_BACK),
     MOVE_SAME_DNS_OWNER(Outcome.HELD_BACK),
     MOVE_WRITES_NOT_SAVED(Outcome.HELD_BACK),
     MOVE_OVERWRITES_WRITES(Outcome.PUT_RIGHT),
