@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param isStopped whether all workloads are restored stopped
  * @param hasNewVolumes whether restored PVCs get new, empty volumes instead of their own
  * @param targetNamespace the namespace that the one selected namespace is restored into; empty for its own
+ * @param isForced whether nothing is held back because of a known danger, as with {@code --force}
  */
 public record RestoreChoice(
         String from,
@@ -47,7 +48,8 @@ public record RestoreChoice(
         Extent extent,
         boolean isStopped,
         boolean hasNewVolumes,
-        String targetNamespace) {
+        String targetNamespace,
+        boolean isForced) {
 
     /** How far a restore goes. Each goes further than those before it. */
     public enum Extent {
@@ -80,13 +82,15 @@ public record RestoreChoice(
                 extent,
                 options.has(RestoreFlag.STOPPED),
                 options.volumes() == VolumePolicy.PROVISION,
-                String.join(",", options.namespaceMapping().values()));
+                String.join(",", options.namespaceMapping().values()),
+                options.has(RestoreFlag.FORCE));
         boolean isSame = StoredBackup.from(header.source()).isPresent()
                 && options.modifiers().isEmpty()
                 && !options.has(RestoreFlag.VERBATIM)
                 && choice.hasValidTarget()
                 && RestoreArguments.of(choice.options(selection.kinds(), options.sourceNamespace())
-                                .withRelease(options.release()))
+                                .withRelease(options.release())
+                                .withMappedServices())
                         .equals(RestoreArguments.of(options));
         return isSame ? Optional.of(choice) : Optional.empty();
     }
@@ -98,13 +102,49 @@ public record RestoreChoice(
     /** The same objects, restored in another way. */
     public RestoreChoice with(Extent otherExtent, boolean stopped) {
         return new RestoreChoice(
-                from, namespaces, kinds, names, labels, release, otherExtent, stopped, hasNewVolumes, targetNamespace);
+                from,
+                namespaces,
+                kinds,
+                names,
+                labels,
+                release,
+                otherExtent,
+                stopped,
+                hasNewVolumes,
+                targetNamespace,
+                isForced);
+    }
+
+    /** The same choice, regardless of known dangers. */
+    public RestoreChoice forced() {
+        return new RestoreChoice(
+                from,
+                namespaces,
+                kinds,
+                names,
+                labels,
+                release,
+                extent,
+                isStopped,
+                hasNewVolumes,
+                targetNamespace,
+                true);
     }
 
     /** The same choice from another backup. */
     public RestoreChoice withSource(String other) {
         return new RestoreChoice(
-                other, namespaces, kinds, names, labels, release, extent, isStopped, hasNewVolumes, targetNamespace);
+                other,
+                namespaces,
+                kinds,
+                names,
+                labels,
+                release,
+                extent,
+                isStopped,
+                hasNewVolumes,
+                targetNamespace,
+                isForced);
     }
 
     /** Whether there is no target namespace, or exactly one other namespace to restore into it. A pattern would not be mapped. */
@@ -155,6 +195,9 @@ public record RestoreChoice(
         if (isStopped) {
             flags.add(RestoreFlag.STOPPED);
         }
+        if (isForced) {
+            flags.add(RestoreFlag.FORCE);
+        }
         // Otherwise the plan for a namespace that the user has named would be empty.
         if (namespaces.stream().anyMatch(Sanitizer.SYSTEM_NAMESPACES::contains)) {
             flags.add(RestoreFlag.SYSTEM_NAMESPACES);
@@ -175,7 +218,6 @@ public record RestoreChoice(
                 "",
                 namespace,
                 "",
-                // The form has no field for mappings, and a copy must not write to the database of its original.
                 Mappings.NONE);
     }
 

@@ -6,6 +6,7 @@ import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.ReducedPlan;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreReport;
@@ -160,16 +161,17 @@ public final class RestoreJobs {
     /**
      * Begins to plan the start of what a restore has left stopped. Nothing is changed.
      *
+     * @param force whether to start what is held back because of a known danger
      * @return the name of the start, which is a restore too
      * @throws Problem if there is no such restore
      */
-    public String planStart(String id) {
+    public String planStart(String id, boolean force) {
         RestoreFolder done = requireFolder(id);
         RestoreFolder folder = restores.create();
         start(
                 folder,
                 true,
-                job -> PlannedRestore.start(data.sources(), restores, done, SourceName.Live.CURRENT, folder, false)
+                job -> PlannedRestore.start(data.sources(), restores, done, SourceName.Live.CURRENT, folder, force)
                         .orElseThrow(() -> new Problem(ExitCode.REFUSED, ApplyMessage.NOTHING_TO_START, id))
                         .close());
         return folder.id();
@@ -292,6 +294,8 @@ public final class RestoreJobs {
                         folder.id(),
                         "source",
                         header.origin(),
+                        "force",
+                        Boolean.toString(header.options().has(RestoreFlag.FORCE)),
                         "deletes",
                         Long.toString(header.count(Action.DELETE)
                                 + ConsequenceSummary.of(plan, 1).indirectDeletions())));

@@ -14,13 +14,13 @@ class RestoreChoiceTest {
 
     private static RestoreChoice choice(List<String> namespaces, String kinds, String names, String labels) {
         return new RestoreChoice(
-                "backup:0123abcd", namespaces, kinds, names, labels, "", Extent.PRUNE, false, false, "");
+                "backup:0123abcd", namespaces, kinds, names, labels, "", Extent.PRUNE, false, false, "", false);
     }
 
     @Test
     void aCopyCanGetNewVolumes() {
         var copy = new RestoreChoice(
-                "backup:0123abcd", List.of("shop"), "", "", "", "", Extent.CREATE, false, true, "copy");
+                "backup:0123abcd", List.of("shop"), "", "", "", "", Extent.CREATE, false, true, "copy", false);
         var source = new FakeSource("dump:test");
         assertThat(copy.with(Extent.REVERT, true).options(source, "").volumes()).isEqualTo(VolumePolicy.PROVISION);
         assertThat(choice(List.of("shop"), "", "", "").options(source, "").volumes())

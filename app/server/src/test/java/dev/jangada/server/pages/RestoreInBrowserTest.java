@@ -86,6 +86,14 @@ class RestoreInBrowserTest {
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
         """;
 
+    /** A copy of it would take the requests of its original. */
+    private static final String INGRESS = """
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: site}
+        spec: {rules: [{host: ledger.example.com}]}
+        """;
+
     private final List<String> links = new CopyOnWriteArrayList<>();
     private final ControlPlane cluster;
     private Path folder;
@@ -148,8 +156,12 @@ class RestoreInBrowserTest {
     }
 
     /** Backs up an application, and plans its copy with new volumes. */
-    private void planCopy(String namespace) throws IOException {
+    private void planCopy(String namespace, String more) throws IOException {
         install(namespace);
+        if (!more.isEmpty()) {
+            Path file = Files.writeString(folder.resolve("more.yaml"), more);
+            cluster.kubectl("apply", "-n", namespace, "-f", file.toString()).orFail();
+        }
         tab.open(server.address() + "/backups/create?lang=en");
         click("Back up production now");
         tab.await("was created");
@@ -164,8 +176,47 @@ class RestoreInBrowserTest {
     }
 
     @Test
+    void aRestoreThatHoldsSomethingBackIsIncompleteUntilTheUserInsists() throws IOException {
+        planCopy("ledger-held", INGRESS);
+        assertThat(tab.text()).contains("The restore will be incomplete", "Ingress copy-of-ledger-held/site");
+        look("plan-held-back");
+        deselect("/db");
+        click("Continue to confirm");
+        assertThat(tab.text()).contains("The restore will be incomplete");
+        tab.click("In production: create 3");
+        tab.await("Incomplete: 3 objects written");
+        assertThat(get("copy-of-ledger-held", "ingress/site", ".metadata.name")).isEmpty();
+        // The report stays live, because the PVC gets no volume.
+        Looks.at(tab, "report-held-back", Looks.DESK, false);
+
+        click("Plan start regardless");
+        assertThat(tab.text()).contains("Plan: create 1", "holds nothing back");
+        look("plan-forced-start");
+        click("Continue to confirm");
+        click("In production: create 1");
+
+        assertThat(tab.heading()).isEqualTo("Completed: 1 object");
+        assertThat(get("copy-of-ledger-held", "ingress/site", ".metadata.name")).isEqualTo("site");
+        assertThat(folder.resolve(".local/state/jangada/audit.log")).content().contains("\"force\":\"true\"");
+    }
+
+    @Test
+    void aPlanThatHoldsSomethingBackCanBeMadeAgainWithForce() throws IOException {
+        planCopy("ledger-forced", INGRESS);
+        assertThat(tab.heading()).isEqualTo("Plan: create 4");
+
+        click("Plan again regardless of the dangers");
+
+        assertThat(tab.heading()).isEqualTo("Plan: create 5");
+        assertThat(tab.text())
+                .contains("holds nothing back", "ledger.example.com")
+                .doesNotContain("regardless of the dangers");
+        assertThat(tab.text()).containsPattern("jangada restore plan .* --force");
+    }
+
+    @Test
     void deselectedObjectsStayOutAndNoStatefulSetStartsWithoutItsPvc() throws IOException {
-        planCopy("ledger-part");
+        planCopy("ledger-part", "");
         deselect("/banner");
         click("Update the plan");
         assertThat(tab.text())
@@ -189,7 +240,7 @@ class RestoreInBrowserTest {
 
     @Test
     void deselectedObjectsStayOutOfAPlanWithStoppedWorkloads() throws IOException {
-        planCopy("ledger-again");
+        planCopy("ledger-again", "");
         deselect("/banner");
         click("Plan again with workloads stopped");
 

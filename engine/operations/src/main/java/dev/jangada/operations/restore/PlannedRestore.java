@@ -176,6 +176,9 @@ public record PlannedRestore(
             if (stopped.plan().header().options().has(RestoreFlag.IGNORE_WEBHOOKS)) {
                 flags.add(RestoreFlag.IGNORE_WEBHOOKS);
             }
+            if (force) {
+                flags.add(RestoreFlag.FORCE);
+            }
             RestoreOptions options =
                     RestoreOptions.DEFAULT.with(ExistingPolicy.REPLACE).with(flags);
             ObjectSource started = opened.add(

@@ -59,7 +59,9 @@ final class ChoiceForm {
                         .orElse(RestoreChoice.Extent.CREATE),
                 !field.apply(STOPPED).isEmpty(),
                 !field.apply(NEW_VOLUMES).isEmpty(),
-                field.apply(TARGET_NAMESPACE).strip());
+                field.apply(TARGET_NAMESPACE).strip(),
+                // Only a plan that shows the dangers offers to insist.
+                false);
     }
 
     static String value(RestoreChoice.Extent extent) {

@@ -5,11 +5,13 @@ import static dev.jangada.server.html.Html.*;
 
 import dev.jangada.kube.cluster.restore.ConsequenceSummary;
 import dev.jangada.kube.cluster.restore.PlanHeader;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Note;
+import dev.jangada.server.frame.Sentences;
 import dev.jangada.server.html.Html;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,10 +26,21 @@ final class ConsequenceList {
     /** Everything that a user decides by: a warning about the cluster, then all consequences. */
     static Html beforeRestore(LocaleFormat format, PlanHeader header, ConsequenceSummary consequences) {
         return Html.all(
+                when(header.options().has(RestoreFlag.FORCE), Note.BAD.paragraph(RestorePageMessage.FORCED)),
                 when(header.otherCluster(), Note.WARN.paragraph(RestorePageMessage.OTHER_CLUSTER)),
                 when(!header.listsConsequences(), Note.WARN.paragraph(ApplyMessage.CONSEQUENCES_NOT_LISTED)),
                 of(format, consequences.groups()),
-                when(consequences.isIrreversible(), p(ApplyMessage.CONSEQUENCES_IRREVERSIBLE)));
+                when(consequences.isIrreversible(), p(ApplyMessage.CONSEQUENCES_IRREVERSIBLE)),
+                unmet(format, header, RestorePageMessage.WILL_BE_INCOMPLETE));
+    }
+
+    /** What the user does not get, even if every write succeeds. */
+    static Html unmet(LocaleFormat format, PlanHeader header, RestorePageMessage heading) {
+        List<Html> notes = header.notes().stream()
+                .filter(note -> note.message().leavesIncomplete(header.options()))
+                .map(note -> Sentences.paragraph(note.in(format.locale())))
+                .toList();
+        return when(!notes.isEmpty(), Note.WARN.section("unmet", heading, notes));
     }
 
     /** A section for each category that has groups. */
@@ -46,7 +59,9 @@ final class ConsequenceList {
         Note note = switch (category) {
             case DATA_LOSS, EXTERNAL -> Note.BAD;
             case REVERTED, DISRUPTION, STARTS -> Note.WARN;
-            case HELD_BACK, NOTICE -> Note.PLAIN;
+            case HELD_BACK ->
+                groups.stream().anyMatch(group -> group.type().handling().holdsObjectsBack()) ? Note.WARN : Note.PLAIN;
+            case NOTICE -> Note.PLAIN;
         };
         return groups.isEmpty()
                 ? Html.NONE

@@ -49,6 +49,7 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
     private static final String NEXT = "next";
     private static final String REVERT = "revert";
     private static final String STOPPED = "stopped";
+    private static final String FORCE = "force";
     private static final int MAX_CHANGES = 3;
 
     /** Up to this many objects of one action are listed; more are folded by kind. */
@@ -109,6 +110,10 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
                                                         next("button", "plan", RestorePageMessage.UPDATE_PLAN)),
                                                 " ")
                                         : Html.NONE,
+                                when(
+                                        offersForce(header, contents),
+                                        next("button", FORCE, RestorePageMessage.PLAN_FORCED),
+                                        " "),
                                 link(
                                         RestoreChoice.of(header)
                                                 .map(ChoiceForm::address)
@@ -141,10 +146,26 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
         return when(!buttons.isEmpty(), tag("div.actions", buttons));
     }
 
+    private static boolean offersForce(PlanHeader header, PlanContents contents) {
+        return RestoreChoice.of(header).filter(choice -> !choice.isForced()).isPresent()
+                && avoidsDanger(header, contents);
+    }
+
+    /** Whether {@code --force} would do more. */
+    private static boolean avoidsDanger(PlanHeader header, PlanContents contents) {
+        return header.hasNote(RestoreMessage.OBJECTS_HELD_BACK)
+                || header.obstacles().stream().anyMatch(obstacle -> obstacle.message() == RestoreMessage.KNOWN_DANGER)
+                || contents.of(Action.CANNOT).stream()
+                        .map(Plan.Numbered::entry)
+                        .anyMatch(entry -> entry.hasReason(RestoreMessage.DANGER_IN_USE)
+                                || entry.hasReason(RestoreMessage.PVC_DESELECTED));
+    }
+
     /** The notes of the plan, without those that the heading already says or that only concern options of the command. */
     private static Html notes(LocaleFormat format, PlanHeader header) {
         List<Html> notes = header.notes().stream()
                 .filter(note -> !note.message().concernsLaterUse()
+                        && !note.message().leavesIncomplete(header.options())
                         && !Set.of(RestoreMessage.UNDOES, RestoreMessage.STARTS, RestoreMessage.CLUSTER_SCOPE)
                                 .contains(note.message()))
                 .map(note -> p(note.in(format.locale())))
@@ -156,10 +177,10 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
         if (contents.leftAlone() > 0 && header.count(Action.CANNOT) == 0) {
             return text(RestorePageMessage.NOTHING_MISSING, contents.leftAlone());
         }
-        return text(
-                header.count(Action.CANNOT) == 0
-                        ? RestorePageMessage.NOTHING_TO_DO
-                        : RestorePageMessage.NOTHING_POSSIBLE);
+        if (header.count(Action.CANNOT) > 0) {
+            return text(RestorePageMessage.NOTHING_POSSIBLE);
+        }
+        return text(header.isWhole() ? RestorePageMessage.NOTHING_TO_DO : RestorePageMessage.NOTHING_WRITTEN);
     }
 
     private static Html next(String button, String value, Object label) {
@@ -351,6 +372,7 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
         return switch (button) {
             case REVERT -> Optional.of(choice.with(RestoreChoice.Extent.REVERT, choice.isStopped()));
             case STOPPED -> Optional.of(choice.with(choice.extent(), true));
+            case FORCE -> Optional.of(choice.forced());
             default -> Optional.empty();
         };
     }

@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.restore.DataResult;
 import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.RestoreSteps;
 import dev.jangada.kube.cluster.restore.readiness.Readiness;
@@ -83,6 +84,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                                 report.ended().isEmpty() ? RestorePageMessage.WHY_STOPPED : RestorePageMessage.ALSO,
                                 Sentences.paragraph(problem))),
                 failures(format, report),
+                ConsequenceList.unmet(format, report.plan().header(), RestorePageMessage.IS_INCOMPLETE),
                 volumeData(format, volumes),
                 retry(context, stage, report),
                 report.ended().isPresent() ? Html.NONE : steps(format, stage),
@@ -93,7 +95,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                         data.commandLine(
                                 ReadinessResult.importArguments(report.plan().header()))),
                 ConsequenceList.of(format, consequences.groupsForReport()),
-                tag("div.row", done(format, report), records(format, report)),
+                tag("div.row", when(done(report) > 0, done(format, report)), records(format, report)),
                 next(context, stage, report, consequences),
                 command(data.commandLine("restore", "report", stage.id())));
         return isStarting ? page.unfinished() : page;
@@ -214,7 +216,7 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
             return text(RestorePageMessage.STOPPED_AFTER, done, wanted);
         }
         return report.failures().isEmpty()
-                ? text(RestorePageMessage.ALL_DONE, done)
+                ? text(report.complete() ? RestorePageMessage.ALL_DONE : RestorePageMessage.INCOMPLETE_AFTER, done)
                 : text(RestorePageMessage.SOME_DONE, done, report.failures().size());
     }
 
@@ -324,6 +326,9 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                     RestorePageMessage.START_HINT,
                     actionButton(context, stage, RestoreAddress.START, "button.main", RestorePageMessage.PLAN_START)));
         }
+        if (header.hasNote(RestoreMessage.OBJECTS_HELD_BACK) || consequences.holdsBack()) {
+            items.add(heldBack(context, stage, header));
+        }
         if (StoredBackup.from(header.source()).isPresent()
                 && header.options().namespaceMapping().isEmpty()) {
             String only = header.options().selection().onlyNamespace();
@@ -345,6 +350,24 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                     actionButton(context, stage, RestoreAddress.UNDO, "button", RestorePageMessage.PLAN_UNDO)));
         }
         return when(!items.isEmpty(), section("then", RestorePageMessage.NEXT, tag("ul.todo.bare", items)));
+    }
+
+    /** A start leads back to its restore, whose report names the dangers. */
+    private static Html heldBack(PageContext context, RestoreStage stage, PlanHeader header) {
+        return header.notes().stream()
+                .filter(note -> note.message() == RestoreMessage.STARTS)
+                .findFirst()
+                .map(note -> item(
+                        RestorePageMessage.STILL_HELD_BACK,
+                        button(RestoreAddress.of(note.arguments().getFirst()), RestorePageMessage.SEE_RESTORE)))
+                .orElseGet(() -> item(
+                        RestorePageMessage.FORCE_START_HINT,
+                        actionButton(
+                                context,
+                                stage,
+                                RestoreAddress.FORCE_START,
+                                "button",
+                                RestorePageMessage.PLAN_FORCED_START)));
     }
 
     private static Html item(RestorePageMessage text, Html action) {

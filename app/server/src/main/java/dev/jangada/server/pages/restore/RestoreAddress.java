@@ -15,6 +15,7 @@ final class RestoreAddress {
     static final String RESUME = "resume";
     static final String STOP = "stop";
     static final String START = "start";
+    static final String FORCE_START = "force-start";
     static final String UNDO = "undo";
 
     private RestoreAddress() {}

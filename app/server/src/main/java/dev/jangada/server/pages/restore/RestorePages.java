@@ -122,7 +122,9 @@ public final class RestorePages implements PageHandler, FormHandler {
                 Optional.of(new FormAnswer.GoTo(plan.select(id, form, context.may(Role.RESTORE))));
             // A plan of its own, which asks again before it changes anything.
             case RestoreAddress.UNDO -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planUndo(id))));
-            case RestoreAddress.START -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id))));
+            case RestoreAddress.START -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id, false))));
+            case RestoreAddress.FORCE_START ->
+                Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id, true))));
             case RestoreAddress.CONFIRM, RestoreAddress.RESUME, RestoreAddress.STOP ->
                 Optional.of(
                         context.may(Role.RESTORE)

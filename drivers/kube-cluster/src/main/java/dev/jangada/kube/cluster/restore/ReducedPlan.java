@@ -1,7 +1,6 @@
 package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.files.journal.JournalFolder;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.MissingPvcs;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
@@ -90,7 +89,7 @@ public final class ReducedPlan {
         Set<ObjectKey> containers = keptContainers(plan, entries);
         return copy(plan, folder, (entry, number) -> {
             boolean staysFilled = entry.action() == Action.DELETE && containers.contains(entry.target());
-            boolean hasEffect = entry.action().writes() || entry.has(ConsequenceType.CREATED_AT_START);
+            boolean hasEffect = entry.action().writes() || entry.isLeftForStart();
             return (entries.contains(number) && hasEffect) || staysFilled
                     ? takenOut(entry, Action.SKIP, Reason.of(RestoreMessage.DESELECTED))
                     : entry;
