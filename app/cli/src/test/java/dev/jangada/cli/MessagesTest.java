@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every message of every module exists in both languages, with the same arguments, and can be formatted. */
 class MessagesTest {
 
-    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*\\b(Message|Warning)\\b");
+    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*(Message|Warning)\\b");
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\d+)");
 
     /** The folder of each pair of bundles, with the names in the enums of its package. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class WarningsTest {
     private static final Path PAGE = Path.of(System.getProperty("jangada.root"), "docs/design/warnings.md");
     private static final String HEADING = "| declared in |";
-    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*\\bWarning\\b");
+    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*Warning\\b");
 
     private record Row(String declaredIn, String name, Outcome outcome) {}
 

@@ -216,7 +216,7 @@ class TwoClustersTest {
                 .shell("systemctl kill --signal=KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/member");
         try (var recover = new Recover(site.cluster())) {
             RecoveryPlan plan = recover.plan(
-                    new RecoverRequest(Optional.of("backup:latest"), List.of(), false, Optional.empty(), true),
+                    new RecoverRequest(Optional.of("backup:latest"), List.of(), false, Optional.empty(), true, false),
                     PlanningListener.NONE);
             recover.save(plan);
             return plan;

@@ -124,7 +124,7 @@ final class EtcdRestoreCommand implements Callable<Integer> {
             NewCluster cluster = token == null ? named.withToken(newToken(opened, named, options, targets)) : named;
             EtcdFileOption.printRemarks(jangada, opened);
             opened.unsupportedVersion().filter(_ -> !allowUnsupportedVersion).ifPresent(version -> {
-                throw new Problem(ExitCode.REFUSED, EtcdCommandMessage.ETCD_RESTORE_UNSUPPORTED, version);
+                throw new Problem(ExitCode.REFUSED, EtcdRestoreWarning.ETCD_RESTORE_UNSUPPORTED, version);
             });
             confirmDamage(opened);
             if (output.isJson()) {
@@ -184,7 +184,7 @@ final class EtcdRestoreCommand implements Callable<Integer> {
         if (skipHashCheck
                 && jangada.terminal().canAsk()
                 && opened.bolt().checkTrailer().isPresent()) {
-            Confirmation.require(jangada, EtcdCommandMessage.ETCD_RESTORE_DAMAGED_ASK, opened.name());
+            Confirmation.require(jangada, EtcdRestoreWarning.ETCD_RESTORE_DAMAGED_ASK, opened.name());
         }
     }
 

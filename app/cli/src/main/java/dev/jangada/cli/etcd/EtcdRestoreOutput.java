@@ -71,7 +71,7 @@ final class EtcdRestoreOutput {
         facts.add(
                 EtcdCommandMessage.ETCD_RESTORE_REVISIONS,
                 bumped.isEmpty()
-                        ? terminal.text(EtcdCommandMessage.ETCD_RESTORE_REVISIONS_KEPT)
+                        ? terminal.text(EtcdRestoreWarning.ETCD_RESTORE_REVISIONS_KEPT)
                         : terminal.text(
                                 kubernetes && usualBump
                                         ? EtcdCommandMessage.ETCD_RESTORE_REVISIONS_KUBERNETES

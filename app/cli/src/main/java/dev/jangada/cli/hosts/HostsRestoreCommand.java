@@ -15,6 +15,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.browse.BrowseRepository;
 import dev.jangada.operations.hosts.HostFilesBackup;
 import dev.jangada.operations.hosts.RestoreHostFiles;
+import dev.jangada.operations.source.KnownFailures;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.ExitCode;
@@ -59,6 +60,9 @@ final class HostsRestoreCommand implements Callable<Integer> {
     void to(Path directory) {
         to = directory;
     }
+
+    @Option(names = "--force", descriptionKey = "restore.insist")
+    private boolean force;
 
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
@@ -111,6 +115,9 @@ final class HostsRestoreCommand implements Callable<Integer> {
             } else if (to != null) {
                 printCopied(LocalCopy.write(to, List.of(saved.select(name, paths))), to);
             } else {
+                new KnownFailures(repository, saved.backup())
+                        .check(SourceName.parse(from), _ -> false, force)
+                        .ifPresent(cluster.notices()::warn);
                 restore(saved, name);
             }
         }
@@ -124,35 +131,39 @@ final class HostsRestoreCommand implements Callable<Integer> {
 
     private void restore(HostFilesBackup saved, String name) throws IOException {
         Terminal terminal = jangada.terminal();
-        RestoreHostFiles.Result result = RestoreHostFiles.run(saved, name, paths, new RestoreHostFiles.Listener() {
-            @Override
-            public void planned(RestoreHostFiles.Plan plan) {
-                if (!output.isJson()) {
-                    Backup backup = saved.backup();
-                    terminal.say(
-                            HostsCommandMessage.RESTORE_OF,
-                            backup.id().brief(),
-                            TimeFormat.text(backup.time()),
-                            plan.host());
-                    new DifferenceText(terminal).print(plan.differences());
-                    if (plan.paths().isEmpty()) {
-                        terminal.say(HostsCommandMessage.SAME, name);
-                    } else {
-                        terminal.say(HostsCommandMessage.WILL_REPLACE, String.join(", ", plan.paths()));
+        RestoreHostFiles.Result result =
+                RestoreHostFiles.run(saved, name, paths, force, new RestoreHostFiles.Listener() {
+                    @Override
+                    public void planned(RestoreHostFiles.Plan plan) {
+                        if (!output.isJson()) {
+                            Backup backup = saved.backup();
+                            terminal.say(
+                                    HostsCommandMessage.RESTORE_OF,
+                                    backup.id().brief(),
+                                    TimeFormat.text(backup.time()),
+                                    plan.host());
+                            new DifferenceText(terminal).print(plan.differences());
+                            if (plan.paths().isEmpty()) {
+                                terminal.say(HostsCommandMessage.SAME, name);
+                            } else {
+                                terminal.say(HostsCommandMessage.WILL_REPLACE, String.join(", ", plan.paths()));
+                            }
+                            terminal.out().flush();
+                        }
                     }
-                    terminal.out().flush();
-                }
-            }
 
-            @Override
-            public boolean confirm(RestoreHostFiles.Plan plan) {
-                if (!dryRun.isOn()) {
-                    Confirmation.require(
-                            jangada, HostsCommandMessage.ASK, plan.paths().size(), name);
-                }
-                return !dryRun.isOn();
-            }
-        });
+                    @Override
+                    public boolean confirm(RestoreHostFiles.Plan plan) {
+                        if (!dryRun.isOn()) {
+                            Confirmation.require(
+                                    jangada,
+                                    HostsCommandMessage.ASK,
+                                    plan.paths().size(),
+                                    name);
+                        }
+                        return !dryRun.isOn();
+                    }
+                });
         if (output.isJson()) {
             JsonOutput.print(
                     terminal,

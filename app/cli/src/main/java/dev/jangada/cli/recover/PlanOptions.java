@@ -26,12 +26,15 @@ final class PlanOptions {
     @Option(names = "--no-volumes", descriptionKey = "recover.no-volumes")
     private boolean noVolumes;
 
+    @Option(names = "--force", descriptionKey = "restore.insist")
+    private boolean force;
+
     @Mixin
     private BackupOptions backups = new BackupOptions();
 
     RecoverRequest request() {
         return new RecoverRequest(
-                Optional.ofNullable(from), gone, allowUnsupportedVersion, Optional.empty(), !noVolumes);
+                Optional.ofNullable(from), gone, allowUnsupportedVersion, Optional.empty(), !noVolumes, force);
     }
 
     /** The command line that runs the plan, with these options. */
@@ -45,6 +48,9 @@ final class PlanOptions {
         }
         if (noVolumes) {
             words.add("--no-volumes");
+        }
+        if (force) {
+            words.add("--force");
         }
         return new ProcedureDialog(jangada, access, backups.arguments()).command(gone, words.toArray(String[]::new));
     }

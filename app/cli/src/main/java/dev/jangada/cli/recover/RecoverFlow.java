@@ -12,6 +12,7 @@ import dev.jangada.operations.recover.Proposal;
 import dev.jangada.operations.recover.Recover;
 import dev.jangada.operations.recover.RecoverRequest;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.repair.procedure.RepairPlan;
 import java.util.List;
@@ -28,7 +29,10 @@ record RecoverFlow(ProcedureDialog dialog, Recover recover) {
         Proposal proposal = recover.propose(request, new PlanningProgress(dialog.terminal()));
         new PlanText(dialog.terminal()).print(proposal, recover);
         if (!proposal.isExecutable()) {
-            return (proposal.isRefused() ? ExitCode.REFUSED : ExitCode.DONE).code();
+            boolean isDone = proposal.recovery().stream()
+                    .flatMap(plan -> plan.warnings().stream())
+                    .noneMatch(ProcedureWarning::isUndone);
+            return (proposal.isRefused() ? ExitCode.REFUSED : isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
         }
         return run(proposal, request);
     }
@@ -45,7 +49,7 @@ record RecoverFlow(ProcedureDialog dialog, Recover recover) {
         if (plan instanceof RepairPlan repair) {
             return goOn(
                     repairs().run(repair, lost),
-                    new RecoverRequest(Optional.empty(), lost, false, Optional.empty(), true));
+                    new RecoverRequest(Optional.empty(), lost, false, Optional.empty(), true, false));
         }
         var recovery = (RecoveryPlan) plan;
         return recoveries().run(restoresVolumes ? recovery : recovery.withoutVolumes(), lost);
@@ -91,7 +95,9 @@ record RecoverFlow(ProcedureDialog dialog, Recover recover) {
             terminal.say(RecoverMessage.NEXT_REPLACE_DATA, dialog.command(request.gone(), "run"));
             return ExitCode.INCOMPLETE.code();
         }
-        return run(next.get(), request);
+        int code = run(next.get(), request);
+        boolean hasLeftSome = !outcome.report().orElseThrow().undone().isEmpty();
+        return code == ExitCode.DONE.code() && hasLeftSome ? ExitCode.INCOMPLETE.code() : code;
     }
 
     /** The rest of the unfinished procedure. If another workstation holds it, the user must confirm. */

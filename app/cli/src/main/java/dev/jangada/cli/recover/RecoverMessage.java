@@ -70,6 +70,7 @@ enum RecoverMessage implements Message {
     REPAIR_NEEDS_ATTENTION,
     /** A cause that the diagnosis after a repair has found: headline. */
     REPORT_REMAINS,
+    REPORT_UNDONE,
     REPORT_OLD_FILES,
     /** Heading of a column. */
     REPORT_STEP,

@@ -94,7 +94,7 @@ record RecoveryRun(ProcedureDialog dialog, Recover recover) {
                     RecoverMessage.NEXT_SETUP,
                     "jangada " + dialog.jangada().globals().followUp("setup"));
         }
-        return (report.hasFailedChecks() ? ExitCode.INCOMPLETE : ExitCode.DONE).code();
+        return (report.hasFailedChecks() || !report.undone().isEmpty() ? ExitCode.INCOMPLETE : ExitCode.DONE).code();
     }
 
     /** One command for each other source of data, each on its own line. */

@@ -2,6 +2,7 @@ package dev.jangada.cli.recover;
 
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.ProofMessage;
 import dev.jangada.repair.procedure.RepairReport;
@@ -52,14 +53,16 @@ record RepairReportText(Terminal terminal, RepairReport report) {
                                         + terminal.text(RecoverMessage.REPORT_REMAINS, terminal.text(cause.headline())))
                                 .toList(),
                         checks,
+                        ReportLayout.undone(terminal, report.undone()),
                         report.notes().stream()
+                                .filter(note -> !ProcedureWarning.isUndone(note))
                                 .flatMap(note -> terminal.text(note).lines())
                                 .toList(),
                         oldFiles()));
     }
 
     private RecoverMessage verdict() {
-        if (!report.isSuccess()) {
+        if (!report.isSuccess() || !report.undone().isEmpty()) {
             return RecoverMessage.REPAIR_NEEDS_ATTENTION;
         }
         return report.checks().stream().allMatch(Check::isOk)

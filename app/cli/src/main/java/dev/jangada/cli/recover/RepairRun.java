@@ -72,7 +72,8 @@ public final class RepairRun {
         }
         var text = new RepairReportText(terminal, report);
         text.print(recover.saveReport(report, text.layout().markdown()));
-        return new Outcome((report.isSuccess() ? ExitCode.DONE : ExitCode.INCOMPLETE).code(), Optional.of(report));
+        boolean isDone = report.isSuccess() && report.undone().isEmpty();
+        return new Outcome((isDone ? ExitCode.DONE : ExitCode.INCOMPLETE).code(), Optional.of(report));
     }
 
     int abort(RepairPlan plan, List<String> lost) {

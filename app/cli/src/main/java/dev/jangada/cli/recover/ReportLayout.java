@@ -4,6 +4,7 @@ import dev.jangada.cli.terminal.MarkdownText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.hosts.procedure.ProcedurePlan;
 import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.proof.Check;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,13 @@ record ReportLayout(
                 .filter(section -> !section.isEmpty())
                 .map(section -> section.stream().map(Terminal::printable).collect(Collectors.joining("\n", "", "\n")))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** One list item for each part that a procedure has left to the user. */
+    static List<String> undone(Terminal terminal, List<LocalizedMessage> parts) {
+        return parts.stream()
+                .map(part -> "* " + terminal.text(RecoverMessage.REPORT_UNDONE, terminal.text(part)))
+                .toList();
     }
 
     /** One list item for each check. */

@@ -31,6 +31,7 @@ record ReportText(Terminal terminal, RecoveryReport report, Recover recover, Fun
                 List.of(
                         etcdFacts(),
                         ReportLayout.checks(terminal, report.checks()),
+                        ReportLayout.undone(terminal, report.undone()),
                         report.recovered()
                                 .map(data -> new RecoveredDataText(terminal, data).report())
                                 .orElse(List.of()),

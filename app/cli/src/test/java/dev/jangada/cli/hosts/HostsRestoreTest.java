@@ -199,6 +199,23 @@ final class HostsRestoreTest {
     }
 
     @Test
+    void theFilesOfAnotherHostAreRestoredOnlyWithForce() {
+        shell("cp /etc/hostname /root/hostname; echo other >/etc/hostname; echo '# changed' >>/etc/etcd.env");
+        try {
+            String changed = shell(LISTING);
+            CliResult refused = backup.run(restore("--yes"));
+            assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+            assertThat(refused.err()).containsIgnoringWhitespaces("has the host name other", "--force");
+            assertThat(shell(LISTING)).isEqualTo(changed);
+
+            backup.must(restore("--yes", "--force"));
+            assertThat(node.read("/etc/etcd.env")).doesNotContain("# changed");
+        } finally {
+            shell("cat /root/hostname >/etc/hostname; rm -rf /root/hostname /etc/.before-restore-*");
+        }
+    }
+
+    @Test
     void anUnknownOrChangedHostKeyIsRefused() throws IOException {
         Path known = folder.resolve("known");
         Path inventory = folder.resolve("hosts.yaml");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
+import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class ChangedAddressesTest {
             var _ = lab.kubectl("create configmap cni --namespace=kube-system --from-literal=host=" + third);
 
             cluster.changeAddresses(Map.of("node3", 111));
-            assertThat(lab.assertRepairs(CHANGED).out()).contains("ConfigMap cni");
+            assertThat(lab.assertRepairs(CHANGED, ExitCode.INCOMPLETE).out()).contains("Left for you", "ConfigMap cni");
 
             assertMoved(lab, third);
             assertThat(cluster.host("node1").shell("ls /var/lib/etcd")).isEqualTo("member\n");

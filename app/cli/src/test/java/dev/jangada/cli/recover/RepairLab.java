@@ -14,6 +14,7 @@ import dev.jangada.lab.Wait;
 import dev.jangada.lab.hosts.HostCluster;
 import dev.jangada.lab.hosts.HostClusterOptions;
 import dev.jangada.lab.hosts.Layout;
+import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -190,8 +191,14 @@ public final class RepairLab implements AutoCloseable {
 
     /** Asserts that a cause is the headline, and that {@code recover run --yes} repairs it without losing an object. */
     public CliResult assertRepairs(String cause) {
+        return assertRepairs(cause, ExitCode.DONE);
+    }
+
+    /** The same for a repair that may leave a part to the user. */
+    public CliResult assertRepairs(String cause, ExitCode expected) {
         awaitCause(cause);
-        CliResult result = succeeds("recover", "run", "--yes");
+        CliResult result = jangada("recover", "run", "--yes");
+        assertThat(result.code()).as(() -> result.err() + result.out() + logs()).isEqualTo(expected.code());
         assertHealthy();
         return result;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.cli.volumes.data.StoredVolumes;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.storage.Postgres;
@@ -170,7 +171,12 @@ final class VolumeRecoveryTest {
         node.write("/usr/local/bin/restorecon", "#!/bin/sh\n[ $# = 0 ] || echo \"$@\" >>/run/restorecon\n");
         var _ = node.shell("cd /usr/local/bin; chmod 755 restorecon; ln -s restorecon selinuxenabled");
 
-        CliResult recovered = trial.backups().run("recover", "run", "--from=backup:" + source, "--yes");
+        new StoredVolumes(trial.backups()).failDrill(source, "shop/db.statefulset");
+        CliResult refused = trial.backups().run("recover", "run", "--from=backup:" + source, "--yes");
+        assertThat(refused.code()).as(refused.err() + refused.out()).isEqualTo(ExitCode.REFUSED.code());
+        assertThat(refused.out()).containsIgnoringWhitespaces("shop/data-db-0 is known to be bad", "--force");
+
+        CliResult recovered = trial.backups().run("recover", "run", "--from=backup:" + source, "--yes", "--force");
 
         System.out.println(recovered.err() + recovered.out());
         assertThat(recovered.code()).as(recovered.err() + recovered.out()).isEqualTo(ExitCode.INCOMPLETE.code());

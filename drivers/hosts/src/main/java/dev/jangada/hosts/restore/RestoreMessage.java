@@ -18,10 +18,6 @@ public enum RestoreMessage implements Message {
     DISK_FULL,
     /** Some files were restored: host, their paths, reason. */
     FAILED_PARTLY,
-    /** The host has another name than the saved files: host, its name, the name in them. */
-    OTHER_HOST,
-    /** Certificates have expired: how many, their paths. */
-    CERTIFICATES_EXPIRED,
     COPY_EXISTS,
     COPY_NO_PARENT,
     COPY_DISK_FULL,

@@ -48,7 +48,10 @@ final class RestoreWarnings {
                 .toList();
         if (!expired.isEmpty()) {
             warnings.add(new Problem(
-                    ExitCode.DONE, RestoreMessage.CERTIFICATES_EXPIRED, expired.size(), String.join(", ", expired)));
+                    ExitCode.DONE,
+                    HostRestoreWarning.CERTIFICATES_EXPIRED,
+                    expired.size(),
+                    String.join(", ", expired)));
         }
         return warnings;
     }
@@ -66,7 +69,7 @@ final class RestoreWarnings {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         ExitCode.DONE,
-                        RestoreMessage.OTHER_HOST,
+                        HostRestoreWarning.OTHER_HOST,
                         host.name(),
                         present.get().strip(),
                         before.get().strip()));

@@ -120,7 +120,7 @@ final class RemovalPlanner {
             if (member.isHealthy()) {
                 throw new Problem(ExitCode.REFUSED, RunMessage.MEMBER_STILL_RUNS, member.name(), member.address());
             }
-            notes.add(LocalizedMessage.of(RunMessage.REMOVES_MEMBER, member.name(), member.address()));
+            notes.add(LocalizedMessage.of(RunWarning.REMOVES_MEMBER, member.name(), member.address()));
             addresses.add(member.address());
         }
         // The etcd cluster for events can still have a member that the main one has lost.
@@ -135,7 +135,7 @@ final class RemovalPlanner {
         old.addAll(endpoints.formerApiServers(remaining(HostRole.CONTROL_PLANE)));
         playbooks.add(endpoints.forget(removed, List.copyOf(old), lost, lostMembers));
         if (!lost.isEmpty()) {
-            notes.addFirst(LocalizedMessage.of(RunMessage.REMOVES_LOST_HOSTS, String.join(", ", lost)));
+            notes.addFirst(LocalizedMessage.of(RunWarning.REMOVES_LOST_HOSTS, String.join(", ", lost)));
         }
     }
 

@@ -65,12 +65,6 @@ public enum RunMessage implements Message {
     MEMBER_NAME_TAKEN,
     /** A node has another address: host, its address, that of the inventory. */
     CHANGED_NODE_ADDRESS,
-    /** Before the removal of lost hosts: hosts. */
-    REMOVES_LOST_HOSTS,
-    /** Before the removal of a dead member: name, address. */
-    REMOVES_MEMBER,
-    /** Before a run: addresses. */
-    FORMER_API_SERVER,
     /** After the removal of control plane nodes or etcd members: hosts. */
     AFTER_SERVER_REMOVAL,
     /** After the removal of lost hosts: hosts, a free member name. */

@@ -165,7 +165,7 @@ public final class RunPlanner {
         var notes = new ArrayList<LocalizedMessage>();
         if (!former.isEmpty() && !all.isEmpty()) {
             all.addFirst(endpoints.forget(installed.unused(), former, List.of(), List.of()));
-            notes.add(LocalizedMessage.of(RunMessage.FORMER_API_SERVER, String.join(", ", former)));
+            notes.add(LocalizedMessage.of(RunWarning.FORMER_API_SERVER, String.join(", ", former)));
         }
         return new RunPlan(action, hosts, all, notes, List.of(), cluster.fixedValues());
     }

@@ -171,6 +171,11 @@ public final class ChangeCluster implements AutoCloseable {
         }
         Notices notices = inventory().cluster().notices();
         Optional<NodeData> nodeData = nodeData();
+        if (request.backups()
+                .filter(cluster -> !cluster.settings().volumes().enabled())
+                .isPresent()) {
+            nodeData.ifPresent(NodeData::requireNoneDestroyed);
+        }
         boolean losesVolumes = nodeData.filter(NodeData::mayBeLost).isPresent()
                 && request.backups()
                         .filter(cluster -> cluster.settings().volumes().enabled())

@@ -82,14 +82,25 @@ record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, bool
         return run.isComplete() && run.names().toList().containsAll(claims);
     }
 
+    /**
+     * Checks a change of a cluster whose volumes are not backed up.
+     *
+     * @throws Problem if it destroys the data of a PVC
+     */
+    void requireNoneDestroyed() {
+        if (isDestroyed && !claims.isEmpty()) {
+            throw new Problem(ExitCode.REFUSED, ChangeMessage.NODE_DATA_WITHOUT_BACKUPS, names(claims));
+        }
+    }
+
     /** The warnings for a change that has no volume backups. */
     List<Problem> withoutBackup() {
         var warnings = new ArrayList<Problem>();
         unknown.filter(_ -> isDestroyed)
-                .ifPresent(why -> warnings.add(new Problem(ExitCode.DONE, ChangeMessage.NODE_DATA_UNKNOWN, why)));
+                .ifPresent(why -> warnings.add(new Problem(ExitCode.DONE, ChangeWarning.NODE_DATA_UNKNOWN, why)));
         if (!claims.isEmpty()) {
             warnings.add(new Problem(
-                    ExitCode.DONE, ChangeMessage.NODE_DATA_NOT_BACKED_UP, names(claims), isDestroyed ? 1 : 0));
+                    ExitCode.DONE, ChangeWarning.NODE_DATA_NOT_BACKED_UP, names(claims), isDestroyed ? 1 : 0));
         }
         return warnings;
     }
@@ -125,7 +136,7 @@ record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, bool
         var warnings = new ArrayList<>(new NodeData(lacking, unknown, isDestroyed).withoutBackup());
         failed.removeAll(lacking);
         if (!failed.isEmpty()) {
-            warnings.add(new Problem(ExitCode.DONE, ChangeMessage.VOLUMES_NOT_IN_BACKUP, names(failed)));
+            warnings.add(new Problem(ExitCode.DONE, ChangeWarning.VOLUMES_NOT_IN_BACKUP, names(failed)));
         }
         return warnings;
     }

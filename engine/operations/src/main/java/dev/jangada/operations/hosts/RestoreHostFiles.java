@@ -10,6 +10,8 @@ import dev.jangada.hosts.restore.ReplacedFile;
 import dev.jangada.hosts.restore.ServiceRestarts;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.operations.access.HostFinder;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -51,9 +53,11 @@ public final class RestoreHostFiles {
      * Compares the files, and replaces those that differ once the listener confirms.
      *
      * @param paths absolute paths on the host; empty for the default selection
+     * @param isForced whether files of another host, or expired certificates, are restored too
      * @throws Problem if the host cannot be reached, or not everything is restored
      */
-    public static Result run(HostFilesBackup backup, String hostName, List<String> paths, Listener listener) {
+    public static Result run(
+            HostFilesBackup backup, String hostName, List<String> paths, boolean isForced, Listener listener) {
         LocalCopy.Part selected = backup.select(hostName, paths);
         Optional<ServerFileGuard> guard = backup.summary().servers().stream()
                 .filter(server -> server.host().equals(hostName))
@@ -77,8 +81,11 @@ public final class RestoreHostFiles {
             guard.ifPresent(it -> it.requireCurrentToken(root, plan.differences()));
             listener.planned(plan);
             if (!plan.paths().isEmpty()) {
-                restore.warnings(plan.differences(), Instant.now())
-                        .forEach(backup.cluster().notices()::warn);
+                List<Problem> dangers = restore.warnings(plan.differences(), Instant.now());
+                dangers.forEach(backup.cluster().notices()::warn);
+                if (!dangers.isEmpty() && !isForced) {
+                    throw new Problem(ExitCode.REFUSED, HostFilesMessage.RESTORE_HELD_BACK, hostName);
+                }
                 if (listener.confirm(plan)) {
                     List<ReplacedFile> replaced = restore.replace(plan.paths(), Instant.now());
                     List<String> changed = plan.differences().stream()

@@ -18,6 +18,7 @@ import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.restore.BoundVolume;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ final class LostVolumeSurvey {
     private final List<String> reinstalled;
 
     private final boolean restores;
+    private final boolean isForced;
     private final List<PlannedVolume> volumes = new ArrayList<>();
     private final List<VolumeBackup> written = new ArrayList<>();
     private final Set<LocalizedMessage> obstacles = new LinkedHashSet<>();
@@ -48,13 +50,13 @@ final class LostVolumeSurvey {
      * Asks no host yet.
      *
      * @param reinstalled the names of the hosts that were installed again
-     * @param restores false if lost volumes are only to be named
      */
-    LostVolumeSurvey(LostVolumes lost, List<String> reinstalled, boolean restores, boolean allowsHooks) {
+    LostVolumeSurvey(LostVolumes lost, List<String> reinstalled, RecoverRequest request, boolean allowsHooks) {
         this.lost = lost;
         this.reinstalled = reinstalled;
         this.pvcs = lost.pvcs();
-        this.restores = restores;
+        this.restores = request.restoresVolumes();
+        this.isForced = request.isForced();
         this.allowsHooks = allowsHooks;
     }
 
@@ -86,7 +88,7 @@ final class LostVolumeSurvey {
                         TreeMap::new,
                         Collectors.mapping(volume -> volume.name().toString(), Collectors.toList())))
                 .forEach((command, names) -> warnings.add(
-                        LocalizedMessage.of(RecoveryMessage.STORAGE_ON_HOSTS, MissingVolumes.some(names), command)));
+                        LocalizedMessage.of(RecoveryWarning.STORAGE_ON_HOSTS, MissingVolumes.some(names), command)));
     }
 
     private void add(String node, List<BoundVolume> onNode) {
@@ -126,7 +128,7 @@ final class LostVolumeSurvey {
                     && directory.state() == FoundDirectory.State.MISSING
                     && !LostVolumes.isProvisioned(volume)) {
                 warnings.add(LocalizedMessage.of(
-                        RecoveryMessage.VOLUME_NEEDS_DIRECTORY, volume.name().toString(), directory.path(), name));
+                        RecoveryWarning.VOLUME_NEEDS_DIRECTORY, volume.name().toString(), directory.path(), name));
             }
             if (action == VolumeAction.NO_BACKUP) {
                 pvcs.missingFiles(volume).ifPresent(problem -> warnings.add(problem.localized()));
@@ -141,13 +143,14 @@ final class LostVolumeSurvey {
         free.forEach((fileSystem, bytes) -> {
             long need = needed.getOrDefault(fileSystem, 0L);
             if (need > bytes) {
-                // Sparse files need less, so only the write can tell.
-                warnings.add(LocalizedMessage.of(
-                        RecoveryMessage.VOLUMES_MAY_NOT_FIT,
-                        name,
-                        fileSystem,
-                        new ByteSize.Argument(need),
-                        new ByteSize.Argument(bytes)));
+                // Sparse files need less, which only the user can know.
+                (isForced ? warnings : obstacles)
+                        .add(LocalizedMessage.of(
+                                RecoveryWarning.VOLUMES_MAY_NOT_FIT,
+                                name,
+                                fileSystem,
+                                new ByteSize.Argument(need),
+                                new ByteSize.Argument(bytes)));
             }
         });
     }
@@ -176,7 +179,7 @@ final class LostVolumeSurvey {
                 && pvcs.pods(volume).stream()
                         .anyMatch(pod -> RestoreHooks.plan(pod, true).hook().isPresent())) {
             warnings.add(LocalizedMessage.of(
-                    RecoveryMessage.HOOKS_NOT_RUN, volume.name().toString()));
+                    RecoveryWarning.HOOKS_NOT_RUN, volume.name().toString()));
         }
     }
 
@@ -184,7 +187,7 @@ final class LostVolumeSurvey {
         unknown.forEach(
                 volume -> volumes.add(new PlannedVolume(volume.name().toString(), host, VolumeAction.UNCHECKED)));
         warnings.add(LocalizedMessage.of(
-                RecoveryMessage.VOLUMES_UNCHECKED,
+                RecoveryWarning.VOLUMES_UNCHECKED,
                 unknown.size(),
                 unknown.getFirst().name().toString(),
                 reason));
@@ -195,6 +198,12 @@ final class LostVolumeSurvey {
         if (!written.isEmpty()) {
             Stream.concat(source.catalog().damaged().stream(), source.warnings(written).stream())
                     .forEach(problem -> warnings.add(problem.localized()));
+            // etcd starts all workloads, so none can be kept from running on such data.
+            Set<VolumeName> bad = isForced ? Set.of() : source.flaws(written).keySet();
+            if (!bad.isEmpty()) {
+                obstacles.add(RecoveryWarning.BAD_VOLUME_DATA.of(MissingVolumes.some(
+                        bad.stream().map(VolumeName::toString).toList())));
+            }
             warnings.addAll(UnfitCopies.warnings(source.store(), written));
         }
         return new VolumeFindings(

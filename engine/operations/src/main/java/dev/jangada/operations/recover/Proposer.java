@@ -144,7 +144,7 @@ final class Proposer {
                     plan.steps(), List.of(LocalizedMessage.of(RecoveryMessage.INSTALL_FIRST, setup)), List.of());
         }
         RecoveryPlan compared = sources.snapshots().withComparison(plan, hosts);
-        return sources.withVolumes(compared, hosts, request.restoresVolumes());
+        return sources.withVolumes(compared, hosts, request);
     }
 
     /** The facts that a diagnosis has read, unless they are too old. */

@@ -204,7 +204,8 @@ public final class Recover implements AutoCloseable {
                 request.gone(),
                 request.allowsUnsupportedVersion(),
                 request.rejoin(),
-                request.restoresVolumes());
+                request.restoresVolumes(),
+                request.isForced());
         return proposer.planRecovery(withSource, folders.newDraft(), listener);
     }
 

@@ -11,17 +11,19 @@ import java.util.Optional;
  * @param allowsUnsupportedVersion whether the data of an etcd version outside the supported range may be rewritten
  * @param rejoin the only host whose member is added to the running cluster again; empty for all that are lost
  * @param restoresVolumes whether the volumes that the nodes have lost get the data of the backup
+ * @param isForced whether volumes get data that is known to be bad, or may not fit
  */
 public record RecoverRequest(
         Optional<String> from,
         List<String> gone,
         boolean allowsUnsupportedVersion,
         Optional<String> rejoin,
-        boolean restoresVolumes) {
+        boolean restoresVolumes,
+        boolean isForced) {
 
     /** Leaves all decisions to the planner. */
     public static final RecoverRequest DEFAULT =
-            new RecoverRequest(Optional.empty(), List.of(), false, Optional.empty(), true);
+            new RecoverRequest(Optional.empty(), List.of(), false, Optional.empty(), true, false);
 
     private static final String HOST_PREFIX = "host:";
 
@@ -31,7 +33,7 @@ public record RecoverRequest(
 
     /** Brings back a host that was left out of a recovery. */
     public static RecoverRequest rejoin(String host) {
-        return new RecoverRequest(Optional.empty(), List.of(), false, Optional.of(host), true);
+        return new RecoverRequest(Optional.empty(), List.of(), false, Optional.of(host), true, false);
     }
 
     /** The host that {@link #from} names. */

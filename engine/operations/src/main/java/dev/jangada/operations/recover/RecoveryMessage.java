@@ -20,14 +20,10 @@ public enum RecoveryMessage implements Message {
     /** A file cannot be copied: path, reason. */
     CANNOT_COPY,
     SLOW_LOGINS,
-    VOLUMES_MAY_NOT_FIT,
     VOLUME_OBSTACLE,
     VOLUMES_UNREADABLE,
-    HOOKS_NOT_RUN,
-    VOLUMES_UNCHECKED,
     VOLUME_PROGRESS,
     IMAGE_PROGRESS,
-    LATER_CHANGES,
     MANAGED,
     OWN_PROCEDURE,
     OWN_NEEDS_BACKUP,
@@ -54,7 +50,5 @@ public enum RecoveryMessage implements Message {
     STEP_K0S_WITHOUT_ARCHIVE,
     REINSTALL,
     REINSTALL_WITH_KUBESPRAY,
-    VOLUME_NEEDS_DIRECTORY,
-    INSTALL_FIRST,
-    STORAGE_ON_HOSTS
+    INSTALL_FIRST
 }

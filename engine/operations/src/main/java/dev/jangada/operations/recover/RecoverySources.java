@@ -69,10 +69,9 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
 
     /**
      * Adds the volumes that the nodes have lost to a plan that restores a backup.
-     *
-     * @param restores false if they are only to be named
      */
-    RecoveryPlan withVolumes(RecoveryPlan plan, HostConnections hosts, boolean restores) {
+    RecoveryPlan withVolumes(RecoveryPlan plan, HostConnections hosts, RecoverRequest request) {
+        boolean restores = request.restoresVolumes();
         if (!plan.isExecutable() || plan.source().isEmpty() || !plan.has(StepType.STOP_CONTROL_PLANE)) {
             return plan;
         }
@@ -85,7 +84,7 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
             findings = new LostVolumeSurvey(
                             lost.get(),
                             plan.hostsOf(StepType.RESTORE_CERTIFICATES),
-                            restores,
+                            request,
                             cluster.settings().volumes().hooks())
                     .run();
         } catch (Problem problem) {

@@ -106,7 +106,7 @@ public record SnapshotSources(Cluster cluster) {
                     // Not the default, because the log also has a deletion that the user may want to undo.
 
                     data.laterChanges()
-                            .ifPresent(until -> cluster.notices().warn(RecoveryMessage.LATER_CHANGES, until));
+                            .ifPresent(until -> cluster.notices().warn(RecoveryWarning.LATER_CHANGES, until));
                 }
                 return new ChosenSource(
                         data.pinnedName().toString(),

@@ -95,6 +95,16 @@ class NodeDataTest {
     }
 
     @Test
+    void withoutVolumeBackupsNoDataIsDestroyed() {
+        onNode1(false, "db").requireNoneDestroyed();
+        onNode1(true).requireNoneDestroyed();
+        assertThatThrownBy(onNode1(true, "db")::requireNoneDestroyed)
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.REFUSED))
+                .hasMessageContainingAll("shop/db", "--without-backup");
+    }
+
+    @Test
     void anEarlierBackupCountsOnlyWithAllOfItsVolumes() {
         Backup whole = stored.backUpWith(0, "db", "wiki");
         assertThat(FreshBackup.intactVolumes(stored.repository(), stored.backUp(1)))

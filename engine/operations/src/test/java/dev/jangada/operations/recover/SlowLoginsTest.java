@@ -57,7 +57,7 @@ class SlowLoginsTest {
                 new Surroundings(RepositoryOptions.defaults(), RepositoryLocation::connect, Optional.of(connect)));
         try (var recover = new Recover(new Cluster(setup, "test", ClusterOverrides.NONE, FakeUser.HINTS))) {
             return recover.preview(
-                    new RecoverRequest(Optional.empty(), List.of(), false, Optional.empty(), true),
+                    new RecoverRequest(Optional.empty(), List.of(), false, Optional.empty(), true, false),
                     PlanningListener.NONE);
         }
     }

@@ -159,14 +159,14 @@ public record InstallationComparison(
                 case NodeName(String now, String before) ->
                     obstacles.add(LocalizedMessage.of(InstallationMessage.NODE_NAME, hosts, now, before));
                 case LostNames(List<String> names) ->
-                    warnings.add(LocalizedMessage.of(InstallationMessage.NAMES_LOST, hosts, String.join(", ", names)));
+                    warnings.add(LocalizedMessage.of(InstallationWarning.NAMES_LOST, hosts, String.join(", ", names)));
                 case Moved _ -> {}
             }
         });
         others.forEach((hosts, lines) ->
-                warnings.add(LocalizedMessage.of(InstallationMessage.OTHER_SETTINGS, hosts, String.join("; ", lines))));
+                warnings.add(LocalizedMessage.of(InstallationWarning.OTHER_SETTINGS, hosts, String.join("; ", lines))));
         if (!harmless.isEmpty()) {
-            warnings.add(LocalizedMessage.of(InstallationMessage.HARMLESS, String.join(", ", harmless)));
+            warnings.add(LocalizedMessage.of(InstallationWarning.HARMLESS, String.join(", ", harmless)));
         }
         return new InstallationComparison(obstacles, warnings, found.containsKey(new Moved()));
     }

@@ -15,8 +15,5 @@ enum InstallationMessage implements Message {
     TOKENS,
     DNS,
     OLDER_VERSION,
-    NODE_NAME,
-    OTHER_SETTINGS,
-    HARMLESS,
-    NAMES_LOST
+    NODE_NAME
 }

@@ -90,8 +90,22 @@ public final class PlanJson {
 
     /** Adds messages to an array, each with its code and its English text. */
     public static void messages(ArrayNode array, List<LocalizedMessage> messages) {
-        messages.forEach(
-                message -> array.addObject().put("code", message.code()).put("message", message.toString()));
+        for (LocalizedMessage message : messages) {
+            ObjectNode node = array.addObject().put("code", message.code()).put("message", message.toString());
+            if (ProcedureWarning.isUndone(message)) {
+                node.put("undone", true);
+            }
+        }
+    }
+
+    /** The warnings of a stored plan that a resumed procedure must report too. They are in English. */
+    public static List<LocalizedMessage> undone(JsonNode plan) {
+        return plan.path("warnings")
+                .valueStream()
+                .filter(warning -> warning.path("undone").asBoolean())
+                .map(warning -> PlanWarning.UNDONE_BEFORE_RESUME.of(
+                        warning.path("message").asText()))
+                .toList();
     }
 
     /**
@@ -122,7 +136,7 @@ public final class PlanJson {
                     members(root.path("members")),
                     steps(root.path("steps"), stepByCode),
                     List.of(),
-                    List.of(),
+                    undone(root),
                     Duration.ofSeconds(root.path("expectedOutageSeconds").asLong()),
                     staleMembers(root.path("staleMembers")),
                     members(root.path("eventsMembers")),

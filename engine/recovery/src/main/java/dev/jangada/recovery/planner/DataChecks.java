@@ -6,6 +6,7 @@ import dev.jangada.hosts.facts.EtcdInstallation;
 import dev.jangada.kube.storage.ClusterIdentity;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.plan.PlanMessage;
+import dev.jangada.recovery.plan.PlanWarning;
 import dev.jangada.recovery.source.ChosenSource;
 import dev.jangada.recovery.survey.DataHashes;
 import dev.jangada.recovery.survey.HostSurvey;
@@ -26,20 +27,20 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
             if (!HostChecks.hasExpiredEtcdCertificate(host)) {
                 notes.add(
                         !choices.allowsReplacing(host.name()),
-                        PlanMessage.CANNOT_ASK,
+                        PlanWarning.CANNOT_ASK,
                         host.name(),
                         host.member().orElseThrow().noAnswer().orElseThrow());
             }
         }
         if (diagnosis.isTooSlow()) {
-            notes.add(!choices.namesData(), PlanMessage.READS_FAIL);
+            notes.add(!choices.namesData(), PlanWarning.READS_FAIL);
         }
         for (HostSurvey host : diagnosis.members()) {
             MemberData data = host.data();
             if (diagnosis.isEmptyCluster(host)) {
                 notes.add(
                         !diagnosis.hasQuorum() && !choices.namesData(),
-                        PlanMessage.EMPTY_CLUSTER,
+                        PlanWarning.EMPTY_CLUSTER,
                         host.name(),
                         describe(data));
             } else if (data.problem().isPresent()
@@ -51,7 +52,7 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
                         data.condition() == Condition.UNCHECKED
                                 && diagnosis.reference().isEmpty()
                                 && !choices.namesData(),
-                        data.condition() == Condition.DAMAGED ? PlanMessage.DAMAGED_DATA : PlanMessage.UNCHECKED_DATA,
+                        data.condition() == Condition.DAMAGED ? PlanWarning.DAMAGED_DATA : PlanWarning.UNCHECKED_DATA,
                         host.name(),
                         data.problem().get());
             }
@@ -60,7 +61,7 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
 
     /** Checks that the members which keep their data agree, because a joining member gets the data of whichever is the leader. */
     void checkSameData(List<HostSurvey> staying) {
-        hashes.problem().ifPresent(problem -> notes.warning(PlanMessage.HASHES_UNKNOWN, problem));
+        hashes.problem().ifPresent(problem -> notes.warning(PlanWarning.HASHES_UNKNOWN, problem));
         if (!agree(staying)) {
             notes.obstacle(PlanMessage.MEMBERS_DIVERGED, PlanNotes.names(staying), Long.toString(hashes.revision()));
         }
@@ -79,7 +80,7 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
         boolean isResolved = diagnosis.unsurveyed().isEmpty()
                 && staying.stream().map(HostSurvey::name).allMatch(diagnosis.sameData()::contains);
         if (!isResolved && agree(staying)) {
-            notes.add(choices.joining().isEmpty(), PlanMessage.CORRUPT_ALARM);
+            notes.add(choices.joining().isEmpty(), PlanWarning.CORRUPT_ALARM);
         }
         return isResolved;
     }
@@ -129,23 +130,23 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
             if (rejoins && diagnosis.isOutvoted(host) && !diagnosis.isOutvoted(replacement)) {
                 // Its revision says nothing about what clients have written.
                 notes.warning(
-                        PlanMessage.MEMBER_DIVERGED,
+                        PlanWarning.MEMBER_DIVERGED,
                         host.name(),
                         String.join(", ", new TreeSet<>(diagnosis.sameData())),
                         Long.toString(hashes.revision()));
                 continue;
             }
-            PlanMessage conflict = switch (DataRelation.of(host, replacement)) {
+            PlanWarning conflict = switch (DataRelation.of(host, replacement)) {
                 case CONTAINED -> null;
-                case BEFORE_RECOVERY -> PlanMessage.BEFORE_RECOVERY;
-                case OTHER_CLUSTER -> PlanMessage.OTHER_CLUSTER;
-                case OTHER_HISTORY -> PlanMessage.OTHER_HISTORY;
-                case NEWER -> PlanMessage.NEWER_DATA;
-                case UNKNOWN -> PlanMessage.NOT_COMPARED;
+                case BEFORE_RECOVERY -> PlanWarning.BEFORE_RECOVERY;
+                case OTHER_CLUSTER -> PlanWarning.OTHER_CLUSTER;
+                case OTHER_HISTORY -> PlanWarning.OTHER_HISTORY;
+                case NEWER -> PlanWarning.NEWER_DATA;
+                case UNKNOWN -> PlanWarning.NOT_COMPARED;
             };
             if (conflict != null) {
                 notes.add(
-                        conflict != PlanMessage.BEFORE_RECOVERY && !choices.allowsReplacing(host.name()),
+                        conflict != PlanWarning.BEFORE_RECOVERY && !choices.allowsReplacing(host.name()),
                         conflict,
                         host.name(),
                         describe(host.data()),
@@ -183,7 +184,7 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
     List<String> checkReplaced(ChosenSource source) {
         source.lastOfEarlierCluster()
                 .ifPresent(
-                        earlier -> notes.add(source.isLatest(), PlanMessage.DOUBTFUL_BACKUP, source.label(), earlier));
+                        earlier -> notes.add(source.isLatest(), PlanWarning.DOUBTFUL_BACKUP, source.label(), earlier));
         List<HostSurvey> withData = diagnosis.members().stream()
                 .filter(host -> host.data().content().isPresent())
                 .toList();
@@ -200,7 +201,7 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
             boolean blocks = source.isLatest() && isOlderThanBackup;
             notes.add(
                     blocks,
-                    blocks ? PlanMessage.LATEST_OF_OTHER_CLUSTER : PlanMessage.SOURCE_OF_OTHER_CLUSTER,
+                    blocks ? PlanWarning.LATEST_OF_OTHER_CLUSTER : PlanWarning.SOURCE_OF_OTHER_CLUSTER,
                     source.label(),
                     PlanNotes.names(others),
                     describe(others.getFirst().data()));
@@ -225,8 +226,8 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
                 .ifPresent(version -> notes.add(
                         !choices.allowsUnsupportedVersion(),
                         choices.allowsUnsupportedVersion()
-                                ? PlanMessage.UNSUPPORTED_VERSION_ALLOWED
-                                : PlanMessage.UNSUPPORTED_VERSION,
+                                ? PlanWarning.UNSUPPORTED_VERSION_ALLOWED
+                                : PlanWarning.UNSUPPORTED_VERSION,
                         version,
                         SupportedVersions.OLDEST,
                         SupportedVersions.NEWEST));
@@ -235,9 +236,9 @@ record DataChecks(Diagnosis diagnosis, DataHashes hashes, Choices choices, PlanN
     private void warnOfOlderSource(ChosenSource source, HostSurvey newest) {
         long behind = newest.data().highestRevision() - source.revision();
         if (behind < DataRelation.RECOVERY_REVISION_GAP) {
-            notes.warning(PlanMessage.OLDER_DATA, source.label(), behind, newest.name());
+            notes.warning(PlanWarning.OLDER_DATA, source.label(), behind, newest.name());
         } else {
-            notes.warning(PlanMessage.OLDER_THAN_RECOVERY, source.label(), newest.name());
+            notes.warning(PlanWarning.OLDER_THAN_RECOVERY, source.label(), newest.name());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.ProcedureMessage;
 import dev.jangada.recovery.plan.PlanMessage;
+import dev.jangada.recovery.plan.PlanWarning;
 import dev.jangada.recovery.plan.PlannedMember;
 import dev.jangada.recovery.survey.HostRuntime;
 import dev.jangada.recovery.survey.HostSurvey;
@@ -53,7 +54,7 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
         if (isGone && (!lacksEtcd || host.runtime().isEtcdRunning())) {
             notes.obstacle(PlanMessage.NOT_GONE, host.name());
         } else if (lacksEtcd && !isGone) {
-            notes.add(choices.joining().map(host.name()::equals).orElse(true), PlanMessage.NO_ETCD, host.name());
+            notes.add(choices.joining().map(host.name()::equals).orElse(true), PlanWarning.NO_ETCD, host.name());
         }
     }
 
@@ -77,7 +78,7 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
         runtime.changedSettings()
                 .forEach(setting -> notes.add(
                         isRestarted,
-                        PlanMessage.CHANGED_SETTING,
+                        PlanWarning.CHANGED_SETTING,
                         host.name(),
                         setting.name(),
                         setting.running(),
@@ -85,9 +86,9 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
         if (!runtime.missingAddresses().isEmpty()) {
             notes.obstacle(PlanMessage.MISSING_ADDRESS, host.name(), String.join(", ", runtime.missingAddresses()));
         }
-        runtime.unmounted().ifPresent(mount -> notes.add(isRestarted, PlanMessage.NOT_MOUNTED, host.name(), mount));
+        runtime.unmounted().ifPresent(mount -> notes.add(isRestarted, PlanWarning.NOT_MOUNTED, host.name(), mount));
         if (host.isHealthy() && member(host).space().database() == 0) {
-            notes.warning(PlanMessage.FILES_DELETED, host.name());
+            notes.warning(PlanWarning.FILES_DELETED, host.name());
         }
     }
 
@@ -170,9 +171,9 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
     /** Reinstalled hosts can have other CAs, keys and addresses than the cluster in the backup. */
     void checkPki(List<PlannedMember> members) {
         PkiSurvey pki = survey.pki();
-        pki.expired().forEach(file -> notes.warning(PlanMessage.EXPIRED_AUTHORITY, file));
+        pki.expired().forEach(file -> notes.warning(PlanWarning.EXPIRED_AUTHORITY, file));
         if (!pki.unreachable().isEmpty()) {
-            notes.warning(PlanMessage.WORKERS_LEFT, String.join(", ", pki.unreachable()));
+            notes.warning(PlanWarning.WORKERS_LEFT, String.join(", ", pki.unreachable()));
         }
         pki.oldAddresses().forEach((host, files) -> {
             // etcd could not even listen.
@@ -182,7 +183,7 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
                     .anyMatch(url -> pki.moved().containsKey(URI.create(url).getHost()));
             notes.add(
                     isInTheWay,
-                    PlanMessage.OLD_ADDRESSES,
+                    PlanWarning.OLD_ADDRESSES,
                     host,
                     String.join(", ", files),
                     new TreeMap<>(pki.moved())

@@ -2,7 +2,7 @@ package dev.jangada.recovery.planner;
 
 import dev.jangada.etcd.client.Member;
 import dev.jangada.hosts.inventory.HostRole;
-import dev.jangada.recovery.plan.PlanMessage;
+import dev.jangada.recovery.plan.PlanWarning;
 import dev.jangada.recovery.plan.StaleMember;
 import dev.jangada.recovery.survey.HostSurvey;
 import dev.jangada.recovery.survey.Survey;
@@ -24,18 +24,18 @@ record MemberListChecks(Survey survey, Choices choices, PlanNotes notes) {
         for (Member entry : entries) {
             Optional<HostSurvey> host = hostOf(entry, entries);
             if (entry.learner() || entry.name().isEmpty() && host.isEmpty()) {
-                notes.warning(PlanMessage.LEFTOVER_MEMBER, entry.hexId(), urls(entry));
+                notes.warning(PlanWarning.LEFTOVER_MEMBER, entry.hexId(), urls(entry));
             } else if (host.isEmpty()) {
                 notes.add(
                         !joining.isEmpty() && choices.joining().isEmpty(),
-                        PlanMessage.UNLISTED_MEMBER,
+                        PlanWarning.UNLISTED_MEMBER,
                         entry.name(),
                         urls(entry));
                 continue;
             } else if (choices.joining().isEmpty()
                     && choices.gone().contains(host.get().name())) {
                 // For "rejoin", a host that is only switched off counts as gone, and must keep its place.
-                notes.warning(PlanMessage.GONE_MEMBER, host.get().name(), urls(entry));
+                notes.warning(PlanWarning.GONE_MEMBER, host.get().name(), urls(entry));
             } else if (!joining.contains(host.get())) {
                 checkReachable(entry, host.get(), !joining.isEmpty());
                 continue;
@@ -51,7 +51,7 @@ record MemberListChecks(Survey survey, Choices choices, PlanNotes notes) {
     /** A snapshot that was restored without its peer URL lists the member as localhost, where a joining member would look for it. */
     private void checkReachable(Member entry, HostSurvey host, boolean blocks) {
         if (!host.hasPeerUrlOf(entry) && entry.peerUrls().stream().allMatch(url -> url.contains("//localhost:"))) {
-            notes.add(blocks, PlanMessage.LOCALHOST_PEER_URL, host.name(), urls(entry));
+            notes.add(blocks, PlanWarning.LOCALHOST_PEER_URL, host.name(), urls(entry));
         }
     }
 
@@ -60,7 +60,7 @@ record MemberListChecks(Survey survey, Choices choices, PlanNotes notes) {
         List<Member> entries = reference.data().members();
         for (Member entry : unmatched(entries)) {
             if (hostOf(entry, entries).isEmpty()) {
-                notes.add(!choices.namesData(), PlanMessage.UNLISTED_MEMBER, entry.name(), urls(entry));
+                notes.add(!choices.namesData(), PlanWarning.UNLISTED_MEMBER, entry.name(), urls(entry));
             }
         }
     }

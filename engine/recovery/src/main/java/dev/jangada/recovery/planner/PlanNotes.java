@@ -3,6 +3,7 @@ package dev.jangada.recovery.planner;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.recovery.plan.PlanMessage;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.survey.HostSurvey;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,15 +24,15 @@ final class PlanNotes {
     }
 
     void obstacle(Message message, @Nullable Object... arguments) {
-        add(/* blocks= */ true, message, arguments);
+        obstacles.add(LocalizedMessage.of(message, arguments));
     }
 
-    void warning(Message message, @Nullable Object... arguments) {
+    void warning(ProcedureWarning message, @Nullable Object... arguments) {
         add(/* blocks= */ false, message, arguments);
     }
 
     /** Adds an obstacle if it blocks the plan, otherwise a warning. */
-    void add(boolean blocks, Message message, @Nullable Object... arguments) {
+    void add(boolean blocks, ProcedureWarning message, @Nullable Object... arguments) {
         (blocks ? obstacles : warnings).add(LocalizedMessage.of(message, arguments));
     }
 

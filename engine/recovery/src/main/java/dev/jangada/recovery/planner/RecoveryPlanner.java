@@ -4,6 +4,7 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.PlanTarget;
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.recovery.plan.PlanMessage;
+import dev.jangada.recovery.plan.PlanWarning;
 import dev.jangada.recovery.plan.PlannedMember;
 import dev.jangada.recovery.plan.RecoveryCase;
 import dev.jangada.recovery.plan.RecoveryPlan;
@@ -264,7 +265,7 @@ public final class RecoveryPlanner {
             present.stream()
                     .filter(host -> !host.runtime().localBackups().isEmpty())
                     .forEach(host -> notes.warning(
-                            PlanMessage.LOCAL_BACKUPS,
+                            PlanWarning.LOCAL_BACKUPS,
                             host.name(),
                             String.join(", ", host.runtime().localBackups())));
         } else if (choices.source().isEmpty() && type == RecoveryCase.QUORUM_LOST) {
@@ -284,7 +285,7 @@ public final class RecoveryPlanner {
                 .toList();
         if (!down.isEmpty()) {
             notes.warning(
-                    down.equals(hosts) ? PlanMessage.EVENTS_LOST : PlanMessage.EVENTS_MEMBER_DOWN,
+                    down.equals(hosts) ? PlanWarning.EVENTS_LOST : PlanWarning.EVENTS_MEMBER_DOWN,
                     PlanNotes.names(down));
         }
         return down.equals(hosts) ? hosts : List.of();

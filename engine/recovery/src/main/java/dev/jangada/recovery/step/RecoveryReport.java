@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.procedure.ProcedureJournal;
 import dev.jangada.kube.model.Json;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.plan.PlanJson;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.EqualData;
@@ -96,6 +99,11 @@ public record RecoveryReport(
                 && (isRecovered || (isServed && plan.supersededHosts().contains(host)));
     }
 
+    /** What the recovery has left to the user. */
+    public List<LocalizedMessage> undone() {
+        return ProcedureWarning.undone(plan.warnings());
+    }
+
     /** All steps together. */
     public Duration whole() {
         return steps.values().stream().reduce(Duration.ZERO, Duration::plus);
@@ -129,6 +137,7 @@ public record RecoveryReport(
             directories.forEach(array::add);
         });
         checks.stream().map(Check::toJson).forEach(root.putArray("checks")::add);
+        PlanJson.messages(root.putArray("undone"), undone());
         ArrayNode gone = root.putArray("gone");
         plan.gone().forEach(gone::add);
         localCopy.ifPresent(copy -> root.put("localCopy", copy.toString()));

@@ -26,13 +26,7 @@ enum AddressMessage implements Message {
     MEMBERS_UNREAD,
     DECIDE_FIRST,
     AMBIGUOUS,
-    REUSED,
     NO_CA_KEY,
-    FOREIGN_CERTIFICATE,
-    HOSTS_UNREAD,
-    WORKER_DOUBTED,
-    ENDPOINT_LEFT_BEHIND,
-    EVENTS_ETCD,
     STOP_TITLE,
     STOP,
     REWRITE_TITLE,
@@ -42,21 +36,17 @@ enum AddressMessage implements Message {
     DATA_TITLE,
     DATA,
     DATA_REPLACED,
-    DATA_NOT_REPLACED,
     START_TITLE,
     START,
     DATA_STAYS,
     PEER_URLS_TITLE,
     PEER_URLS,
     PEER_URLS_STAY,
-    PEER_URLS_NOT_UPDATED,
     WAIT_QUORUM,
     WAIT_API,
     CONFIG_MAPS_TITLE,
     CONFIG_MAPS,
-    CONFIG_MAPS_STAY,
-    CONFIG_MAPS_NOT_UPDATED,
-    OTHER_OBJECTS;
+    CONFIG_MAPS_STAY;
 
     LocalizedMessage of(Object... arguments) {
         return new LocalizedMessage(this, List.of(arguments));

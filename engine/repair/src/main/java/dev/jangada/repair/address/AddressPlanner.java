@@ -125,7 +125,7 @@ final class AddressPlanner {
                         .filter(program -> !program.startsWith(StaticPod.ETCD))
                         .toList());
         if (!newPeerUrls(HostFacts::eventsEtcd).isEmpty()) {
-            draft.warning(AddressMessage.EVENTS_ETCD);
+            draft.warning(AddressWarning.EVENTS_ETCD);
         }
     }
 
@@ -226,7 +226,7 @@ final class AddressPlanner {
         for (LostAddress lost : survey.lost()) {
             if (lost.doubt().isPresent() && observation.host(lost.host()).isEmpty()) {
                 draft.warning(
-                        AddressMessage.WORKER_DOUBTED,
+                        AddressWarning.WORKER_DOUBTED,
                         lost.host(),
                         lost.address(),
                         lost.doubt().get());
@@ -239,11 +239,11 @@ final class AddressPlanner {
                     || !moves.to(move.to()).equals(Optional.of(move))) {
                 draft.obstacle(AddressMessage.AMBIGUOUS, move.host(), move.from(), move.to());
             } else if (move.isReused()) {
-                draft.warning(AddressMessage.REUSED, move.host(), move.from(), move.to());
+                draft.warning(AddressWarning.REUSED, move.host(), move.from(), move.to());
             }
         }
         if (!survey.unread().isEmpty()) {
-            draft.warning(AddressMessage.HOSTS_UNREAD, String.join(", ", survey.unread()), moves.describe());
+            draft.warning(AddressWarning.HOSTS_UNREAD, String.join(", ", survey.unread()), moves.describe());
         }
     }
 
@@ -261,7 +261,7 @@ final class AddressPlanner {
                                                 host.name(),
                                                 path,
                                                 authorities.fileOf(issuer)),
-                                        () -> draft.warning(AddressMessage.FOREIGN_CERTIFICATE, host.name(), path)));
+                                        () -> draft.warning(AddressWarning.FOREIGN_CERTIFICATE, host.name(), path)));
             });
         }
     }
@@ -276,7 +276,7 @@ final class AddressPlanner {
                         observation.hosts().stream().noneMatch(host -> AddressText.areSame(host.address(), server)))
                 .filter(server ->
                         observation.hosts(HostRole.CONTROL_PLANE).stream().allMatch(host -> hasLeft(host, server)))
-                .forEach(server -> draft.warning(AddressMessage.ENDPOINT_LEFT_BEHIND, server));
+                .forEach(server -> draft.warning(AddressWarning.ENDPOINT_LEFT_BEHIND, server));
     }
 
     /** Whether a host was in the subnet of an address, and no longer is. The old prefix is taken to be as long as the new one. */

@@ -47,10 +47,10 @@ record ConfigMaps(StepContext context, Moves moves) {
     List<LocalizedMessage> notes() {
         Optional<String> others = context.load(OTHERS_FILE);
         if (others.isEmpty()) {
-            return List.of(AddressMessage.CONFIG_MAPS_NOT_UPDATED.of(moves.describe()));
+            return List.of(AddressWarning.CONFIG_MAPS_NOT_UPDATED.of(moves.describe()));
         }
         return others.get().isEmpty()
                 ? List.of()
-                : List.of(AddressMessage.OTHER_OBJECTS.of(others.get(), moves.describe()));
+                : List.of(AddressWarning.OTHER_OBJECTS.of(others.get(), moves.describe()));
     }
 }

@@ -118,7 +118,7 @@ record PeerUrls(boolean isForEvents, List<String> through, Map<String, List<Stri
 
     static List<LocalizedMessage> notes(StepContext context) {
         return context.load(resultFile(context)).equals(Optional.of("false"))
-                ? List.of(AddressMessage.PEER_URLS_NOT_UPDATED.of())
+                ? List.of(AddressWarning.PEER_URLS_NOT_UPDATED.of())
                 : List.of();
     }
 }

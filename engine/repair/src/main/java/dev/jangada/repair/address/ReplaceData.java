@@ -107,6 +107,6 @@ record ReplaceData(List<String> members) {
         Optional<String> source = context.load(SOURCE).filter(host -> !host.isEmpty());
         return List.of(source.map(host ->
                         AddressMessage.DATA_REPLACED.of(host, context.plan().id()))
-                .orElseGet(AddressMessage.DATA_NOT_REPLACED::of));
+                .orElseGet(AddressWarning.DATA_NOT_REPLACED::of));
     }
 }

@@ -17,32 +17,13 @@ enum CertificateMessage implements Message {
     /** Evidence: component, host, log line. */
     NOT_LOADED_LOG,
     NOT_LOADED_REMEDY,
-    /** This and the next four: files, hosts, the file of their CA, its expiration. */
-    NO_KEY,
-    OTHER_ISSUER,
-    NOT_ON_WORKER,
-    LIMITED_BY_CA,
-    LIMITED_BY_INTERMEDIATE,
-    /** A warning: the first expiration. */
-    VALID_UNTIL,
-    /** A warning: backups. */
-    KEY_FROM_BACKUP,
-    /** A warning: the new expiration. */
-    CA_EXTENDED,
-    /** Host, difference. */
-    CLOCK_DIFFERS,
     UNKNOWN_HOST,
     /** Host, reason. */
     HOST_NOT_READ,
-    /** Host, reason. */
-    HOST_SKIPPED,
     /** An obstacle: host. */
     NODE_NOT_CHECKED,
     /** An obstacle: the headline of a cause. */
     NOT_HEALTHY,
-    /** A warning: number of hosts, hosts. */
-    RESTARTED_AT_ONCE,
-    NO_REDUNDANCY,
     RENEW_TITLE,
     /** A step: hosts, files. */
     RENEW,
@@ -63,8 +44,5 @@ enum CertificateMessage implements Message {
     KUBECONFIG_ON_HOST,
     RESTART_PODS_TITLE,
     RESTART_PODS,
-    POD_NOT_BACK,
-    POD_HAS_OLD_FILE,
-    POD_NOT_FOUND,
-    POD_NOT_RESTARTED
+    POD_NOT_BACK
 }

@@ -89,7 +89,7 @@ final class MountedFiles {
     /** Adds a warning for each Pod that is not restarted. */
     void nameOthers() {
         hostsOfNamed.forEach((mounter, hosts) -> draft.warning(
-                CertificateMessage.POD_NOT_RESTARTED, mounter.pod(), Names.of(hosts), Names.ofFiles(mounter.files())));
+                CertificateWarning.POD_NOT_RESTARTED, mounter.pod(), Names.of(hosts), Names.ofFiles(mounter.files())));
     }
 
     private static List<String> mounted(

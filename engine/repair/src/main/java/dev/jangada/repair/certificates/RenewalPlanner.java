@@ -88,7 +88,7 @@ final class RenewalPlanner {
             if (request.hosts().contains(host)) {
                 draft.obstacle(CertificateMessage.HOST_NOT_READ, host, why);
             } else if (request.includes(host)) {
-                draft.warning(CertificateMessage.HOST_SKIPPED, host, why);
+                draft.warning(CertificateWarning.HOST_SKIPPED, host, why);
             }
         });
         planner.checkClocks(request);
@@ -115,9 +115,9 @@ final class RenewalPlanner {
             if (request.includes(node.name()) && difference.compareTo(MAX_CLOCK_DIFFERENCE) > 0) {
                 // The clock of one worker must not keep the control plane down.
                 if (node.isWorker()) {
-                    draft.warning(CertificateMessage.CLOCK_DIFFERS, node.name(), difference);
+                    draft.warning(CertificateWarning.CLOCK_DIFFERS, node.name(), difference);
                 } else {
-                    draft.obstacle(CertificateMessage.CLOCK_DIFFERS, node.name(), difference);
+                    draft.obstacle(CertificateWarning.CLOCK_DIFFERS, node.name(), difference);
                 }
             }
         }
@@ -129,16 +129,18 @@ final class RenewalPlanner {
             if (selection.changes().isEmpty()) {
                 draft.obstacle(reason);
             } else {
-                draft.warning(reason.message(), reason.arguments().toArray());
+                draft.warning(
+                        (CertificateWarning) reason.message(),
+                        reason.arguments().toArray());
             }
         }
         selection.changes().stream()
                 .flatMap(change -> change.until().stream())
                 .min(Comparator.naturalOrder())
-                .ifPresent(end -> draft.warning(CertificateMessage.VALID_UNTIL, end));
+                .ifPresent(end -> draft.warning(CertificateWarning.VALID_UNTIL, end));
         if (!backups.isEmpty()) {
             draft.warning(
-                    CertificateMessage.KEY_FROM_BACKUP,
+                    CertificateWarning.KEY_FROM_BACKUP,
                     Names.of(backups.values().stream().distinct().toList()));
         }
     }
@@ -158,10 +160,10 @@ final class RenewalPlanner {
         working.forEach(host -> renewAndRestart(List.of(host)));
         renewAndRestart(hosts(NodeCertificates::isWorker));
         if (!stopped.isEmpty()) {
-            draft.warning(CertificateMessage.RESTARTED_AT_ONCE, stopped.size(), Names.of(stopped));
+            draft.warning(CertificateWarning.RESTARTED_AT_ONCE, stopped.size(), Names.of(stopped));
         }
         if (interruptsApi(components(working), stopped)) {
-            draft.warning(CertificateMessage.NO_REDUNDANCY);
+            draft.warning(CertificateWarning.NO_REDUNDANCY);
         }
         mounted.nameOthers();
         addLastSteps();
@@ -191,7 +193,7 @@ final class RenewalPlanner {
                         .isPresent())
                 .findFirst();
         if (selection.changes().stream().anyMatch(change -> change.use() == CertificateUse.CA)) {
-            selection.authoritiesUntil().ifPresent(end -> draft.warning(CertificateMessage.CA_EXTENDED, end));
+            selection.authoritiesUntil().ifPresent(end -> draft.warning(CertificateWarning.CA_EXTENDED, end));
             admin.ifPresent(
                     change -> draft.add(CertificateRepair.CLUSTER_INFO, List.of(change.host()), parameters(List.of())));
         }

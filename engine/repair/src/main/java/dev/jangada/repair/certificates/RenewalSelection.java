@@ -33,7 +33,7 @@ final class RenewalSelection {
     record Change(String host, String file, CertificateUse use, Optional<Instant> until, boolean isExpired) {}
 
     /** Why certificates are not renewed, or not for the usual time: a message, and the CA that it is about. */
-    private record Reason(CertificateMessage message, Optional<X509Certificate> authority) {}
+    private record Reason(CertificateWarning message, Optional<X509Certificate> authority) {}
 
     RenewalSelection(ClusterCertificates certificates, Validity validity, RenewalRequest request, Instant now) {
         this.certificates = certificates;
@@ -83,13 +83,13 @@ final class RenewalSelection {
     private Optional<Instant> until(NodeCertificates node, InstalledCertificate one) {
         Optional<X509Certificate> issuer = authorities.issuerOf(one.certificate());
         if (node.isWorker() && !InstalledCertificate.identifiesNode(one.certificate())) {
-            return refuse(one, CertificateMessage.NOT_ON_WORKER, Optional.empty());
+            return refuse(one, CertificateWarning.NOT_ON_WORKER, Optional.empty());
         }
         if (issuer.isEmpty()) {
-            return refuse(one, CertificateMessage.OTHER_ISSUER, issuer);
+            return refuse(one, CertificateWarning.OTHER_ISSUER, issuer);
         }
         if (!authorities.canSign(issuer.get())) {
-            return refuse(one, CertificateMessage.NO_KEY, issuer);
+            return refuse(one, CertificateWarning.NO_KEY, issuer);
         }
         Instant limit = issuer.get().getNotAfter().toInstant();
         Instant wanted = now.plus(validity.of(one));
@@ -97,7 +97,7 @@ final class RenewalSelection {
             boolean isRoot = Authorities.isSigned(issuer.get(), issuer.get());
             var _ = refuse(
                     one,
-                    isRoot ? CertificateMessage.LIMITED_BY_CA : CertificateMessage.LIMITED_BY_INTERMEDIATE,
+                    isRoot ? CertificateWarning.LIMITED_BY_CA : CertificateWarning.LIMITED_BY_INTERMEDIATE,
                     issuer);
         }
         Instant end = wanted.isAfter(limit) ? limit : wanted;
@@ -108,7 +108,7 @@ final class RenewalSelection {
     }
 
     private Optional<Instant> refuse(
-            InstalledCertificate one, CertificateMessage message, Optional<X509Certificate> authority) {
+            InstalledCertificate one, CertificateWarning message, Optional<X509Certificate> authority) {
         refused.computeIfAbsent(new Reason(message, authority), _ -> new ArrayList<>())
                 .add(one);
         return Optional.empty();
@@ -121,7 +121,7 @@ final class RenewalSelection {
 
     /** Whether a CA whose key was not found would have to sign something. */
     boolean lacksKey() {
-        return refused.keySet().stream().anyMatch(reason -> reason.message() == CertificateMessage.NO_KEY);
+        return refused.keySet().stream().anyMatch(reason -> reason.message() == CertificateWarning.NO_KEY);
     }
 
     /** Why certificates cannot be renewed although the control plane does not work without them. */

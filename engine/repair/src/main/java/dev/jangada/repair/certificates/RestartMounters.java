@@ -76,7 +76,7 @@ record RestartMounters(StepContext context, Parameters parameters) {
         return !hasOld && !holders("new").isEmpty()
                 ? List.of()
                 : List.of(LocalizedMessage.of(
-                        hasOld ? CertificateMessage.POD_HAS_OLD_FILE : CertificateMessage.POD_NOT_FOUND,
+                        hasOld ? CertificateWarning.POD_HAS_OLD_FILE : CertificateWarning.POD_NOT_FOUND,
                         parameters.pods(),
                         context.host(),
                         Names.ofFiles(parameters.files())));

@@ -37,7 +37,7 @@ public final class Defragmentation {
                     database -> requireSpace(draft, database, database.status().dbSizeInUse()));
             Database leader = databases.getLast();
             draft.warning(
-                    EtcdMessage.EXPECTED_SIZE,
+                    EtcdWarning.EXPECTED_SIZE,
                     store.label(),
                     Database.mebibytes(leader.status().dbSize()),
                     Database.mebibytes(leader.status().dbSizeInUse()));
@@ -45,7 +45,7 @@ public final class Defragmentation {
                 var _ = KindSizes.describe(store, leader, draft);
             }
             if (databases.size() < MIN_MEMBERS_WITHOUT_OUTAGE) {
-                draft.warning(EtcdMessage.FEW_MEMBERS, store.label(), databases.size());
+                draft.warning(EtcdWarning.FEW_MEMBERS, store.label(), databases.size());
             }
             add(draft, store, databases);
         }
@@ -87,7 +87,7 @@ public final class Defragmentation {
                 .map(database -> database.status().version())
                 .filter(Defragmentation::isUnsafe)
                 .distinct()
-                .forEach(version -> draft.warning(EtcdMessage.UNSAFE_VERSION, version));
+                .forEach(version -> draft.warning(EtcdWarning.UNSAFE_VERSION, version));
         SpaceSteps.add(draft, SpaceSteps.DEFRAGMENT, store, databases);
     }
 

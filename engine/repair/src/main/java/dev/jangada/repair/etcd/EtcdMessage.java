@@ -12,19 +12,11 @@ enum EtcdMessage implements Message {
     NOSPACE_REMEDY,
     /** Host, and MiB: file, used, quota. */
     DATABASE_SIZE,
-    /** Cluster, MiB, list. */
-    KINDS,
     /** Resource, objects, MiB. */
     KIND,
     /** Joins two items. */
     LIST,
-    KINDS_UNKNOWN,
-    /** Quota in MiB, way out. */
-    OBJECTS_NEAR_QUOTA,
     WAY_OUT,
-    HISTORY_IS_LOST,
-    MEMBERS_SKIPPED,
-    UNSAFE_VERSION,
     COMPACT_TITLE,
     /** Hosts, cluster; as for the other steps. */
     COMPACT,
@@ -41,9 +33,6 @@ enum EtcdMessage implements Message {
     /** Cluster, MiB, quota in MiB, way out. */
     STILL_NEAR_QUOTA,
     STILL_OVER_QUOTA,
-    /** Cluster, and MiB: file, used. */
-    EXPECTED_SIZE,
-    FEW_MEMBERS,
     NOT_HEALTHY,
     MEMBERS_MISSING,
     /** Headline: host, mount point. */
@@ -60,7 +49,6 @@ enum EtcdMessage implements Message {
     LARGEST_DIRECTORIES,
     DIRECTORY,
     DISK_UNKNOWN,
-    FILES_ARE_DELETED,
     FREE_DISK_TITLE,
     FREE_DISK,
     DISK_FREED,

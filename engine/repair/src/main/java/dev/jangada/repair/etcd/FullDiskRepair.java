@@ -138,7 +138,7 @@ public final class FullDiskRepair implements Detector, Repair {
                 .flatMap(cause -> cause.hosts().stream())
                 .toList();
         if (!full.isEmpty()) {
-            draft.warning(EtcdMessage.FILES_ARE_DELETED, Database.mebibytes(WANTED_FREE_BYTES));
+            draft.warning(EtcdWarning.FILES_ARE_DELETED, Database.mebibytes(WANTED_FREE_BYTES));
             draft.add(FREE, full);
         }
         draft.restart(

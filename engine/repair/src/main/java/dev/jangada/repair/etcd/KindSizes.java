@@ -31,7 +31,7 @@ final class KindSizes {
         try (MemberConnection member = database.connect(draft.access().hosts(), READ_TIMEOUT)) {
             kinds = KeyUsage.measure(member.client(), member.endpoint(), KindSizes::directory);
         } catch (Problem problem) {
-            draft.warning(EtcdMessage.KINDS_UNKNOWN, store.label(), problem);
+            draft.warning(EtcdWarning.KINDS_UNKNOWN, store.label(), problem);
             return 0;
         }
         long total = kinds.stream().mapToLong(KeyUsage::bytes).sum();
@@ -41,10 +41,10 @@ final class KindSizes {
                 .map(kind -> EtcdMessage.KIND.of(name(kind.prefix()), kind.keys(), Database.mebibytes(kind.bytes())))
                 .reduce(EtcdMessage.LIST::of)
                 .ifPresent(
-                        largest -> draft.warning(EtcdMessage.KINDS, store.label(), Database.mebibytes(total), largest));
+                        largest -> draft.warning(EtcdWarning.KINDS, store.label(), Database.mebibytes(total), largest));
         if (SpaceSteps.isNearQuota(total, database.quota())) {
             draft.warning(
-                    EtcdMessage.OBJECTS_NEAR_QUOTA, Database.mebibytes(database.quota()), EtcdMessage.WAY_OUT.of());
+                    EtcdWarning.OBJECTS_NEAR_QUOTA, Database.mebibytes(database.quota()), EtcdMessage.WAY_OUT.of());
         }
         return total;
     }

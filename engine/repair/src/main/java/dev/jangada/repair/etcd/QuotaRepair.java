@@ -111,9 +111,9 @@ public final class QuotaRepair implements Detector, Repair {
             long objectBytes = KindSizes.describe(store, databases.getFirst(), draft);
             databases.forEach(database -> Defragmentation.requireSpace(
                     draft, database, Math.min(objectBytes, database.status().dbSizeInUse())));
-            draft.warning(EtcdMessage.HISTORY_IS_LOST, store.label());
+            draft.warning(EtcdWarning.HISTORY_IS_LOST, store.label());
             if (!isComplete(store, observation)) {
-                draft.warning(EtcdMessage.MEMBERS_SKIPPED, store.label());
+                draft.warning(EtcdWarning.MEMBERS_SKIPPED, store.label());
             }
             SpaceSteps.add(draft, SpaceSteps.COMPACT, store, databases);
             Defragmentation.add(draft, store, databases);

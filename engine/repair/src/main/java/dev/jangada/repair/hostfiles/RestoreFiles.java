@@ -68,7 +68,7 @@ public final class RestoreFiles implements Repair {
                     : ComparedHost.of(observation, host).flatMap(Damage::of);
             Optional<String> joinOnly = settingsWithoutData(observation, host, strays, damage);
             joinOnly.ifPresent(file -> {
-                draft.warning(FilesMessage.NO_DATA, host.name(), file);
+                draft.warning(FilesWarning.NO_DATA, host.name(), file);
                 if (damage.stream().noneMatch(found -> found.files().contains(file))) {
                     draft.add(FileSteps.JOIN_ONLY, List.of(host.name()), new FileSteps.Paths(List.of(file)), file);
                 }
@@ -135,10 +135,10 @@ public final class RestoreFiles implements Repair {
             boolean wasRenewed = compared.isChanged(file)
                     && FileText.certificate(compared.presentText(file)).isPresent();
             ends.filter(end -> wasRenewed || end.isBefore(observation.now()))
-                    .ifPresent(end -> draft.warning(FilesMessage.OLDER_CERTIFICATE, host, file, end));
+                    .ifPresent(end -> draft.warning(FilesWarning.OLDER_CERTIFICATE, host, file, end));
         }
         if (OutdatedBackup.restoresEncryptionKeys(damage)) {
-            draft.warning(FilesMessage.OLDER_KEYS, host);
+            draft.warning(FilesWarning.OLDER_KEYS, host);
         }
         draft.add(
                 FileSteps.RESTORE,

@@ -7,6 +7,7 @@ import dev.jangada.hosts.procedure.StepKind;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class RepairDraft {
     }
 
     /** Adds something that the user should know before confirming. */
-    public void warning(Message message, @Nullable Object... arguments) {
+    public void warning(ProcedureWarning message, @Nullable Object... arguments) {
         warnings.add(LocalizedMessage.of(message, arguments));
     }
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a repair will do. The stored form is described in {@code docs/design/repair.md}; obstacles, warnings and details are not read back.
+ * What a repair will do. The stored form is described in {@code docs/design/repair.md}; of the obstacles, warnings and details, only what stays undone is read back.
  *
  * @param causes the codes of the causes that it repairs, root cause first
  * @param steps what is done, in this order; the type of each is a {@link RepairStep}
@@ -128,7 +128,7 @@ public record RepairPlan(
                             .map(node -> step(node, types))
                             .toList(),
                     List.of(),
-                    List.of(),
+                    PlanJson.undone(root),
                     List.of(),
                     PlanTarget.read(root));
         } catch (IllegalArgumentException e) {

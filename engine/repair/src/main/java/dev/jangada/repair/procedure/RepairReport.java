@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.plan.PlanJson;
+import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.proof.Check;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a repair did, and what shows that it worked.
@@ -48,6 +50,12 @@ public record RepairReport(
         return !hasFailedChecks() && remaining().isEmpty();
     }
 
+    /** What the repair has left to the user. */
+    public List<LocalizedMessage> undone() {
+        return ProcedureWarning.undone(
+                Stream.concat(plan.warnings().stream(), notes.stream()).toList());
+    }
+
     /** All steps together. */
     public Duration whole() {
         return steps.values().stream().reduce(Duration.ZERO, Duration::plus);
@@ -64,6 +72,7 @@ public record RepairReport(
         ArrayNode times = root.putArray("steps");
         steps.forEach((step, took) -> times.addObject().put("step", step).put("seconds", took.toMillis() / 1000.0));
         PlanJson.messages(root.putArray("notes"), notes);
+        PlanJson.messages(root.putArray("undone"), undone());
         oldFiles.forEach(root.putObject("oldFiles")::put);
         checks.stream().map(Check::toJson).forEach(root.putArray("checks")::add);
         diagnosis.causes().stream().map(Cause::code).forEach(root.putArray("remainingCauses")::add);

@@ -66,7 +66,7 @@ public final class SuspendExtensions implements Repair {
                 .toList();
         proven.forEach(extension -> draft.warning(consequence(extension), extension.title()));
         if (!suspects.isEmpty()) {
-            draft.warning(WebhookMessage.SAME_BACKEND, titles(suspects));
+            draft.warning(WebhookWarning.SAME_BACKEND, titles(suspects));
         }
         draft.add(
                 SUSPEND,
@@ -81,8 +81,8 @@ public final class SuspendExtensions implements Repair {
         }
     }
 
-    private static WebhookMessage consequence(Extension extension) {
-        return extension.isWebhook() ? WebhookMessage.UNPROTECTED : WebhookMessage.UNSERVED;
+    private static WebhookWarning consequence(Extension extension) {
+        return extension.isWebhook() ? WebhookWarning.UNPROTECTED : WebhookWarning.UNSERVED;
     }
 
     private static String titles(List<Extension> extensions) {
@@ -152,7 +152,7 @@ public final class SuspendExtensions implements Repair {
                 .toList();
         return each.isEmpty()
                 ? List.of(WebhookMessage.NOTHING_SUSPENDED.of())
-                : Stream.concat(each.stream(), Stream.of(WebhookMessage.MAY_RETURN.of()))
+                : Stream.concat(each.stream(), Stream.of(WebhookWarning.MAY_RETURN.of()))
                         .toList();
     }
 }

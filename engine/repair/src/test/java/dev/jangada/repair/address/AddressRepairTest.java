@@ -7,6 +7,8 @@ import dev.jangada.hosts.pki.Authorities;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.lab.pki.Authority;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.recovery.plan.ProcedureWarning;
+import dev.jangada.repair.Repairs;
 import dev.jangada.repair.address.HostNetwork.Interface;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.FakeCluster;
@@ -14,6 +16,7 @@ import dev.jangada.repair.diagnosis.FakeNode;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repair.procedure.FakeAccess;
 import dev.jangada.repair.procedure.RepairDraft;
+import dev.jangada.repair.procedure.RepairKind;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -148,7 +151,7 @@ class AddressRepairTest {
         corrected.address = "10.0.0.1";
         corrected.etcdFlags.replaceAll((_, value) -> value.replace("10.0.0.2", "10.0.0.1"));
 
-        assertThat(plan().warnings()).containsExactly(AddressMessage.REUSED.of("node1", "10.0.0.1", "10.0.0.21"));
+        assertThat(plan().warnings()).containsExactly(AddressWarning.REUSED.of("node1", "10.0.0.1", "10.0.0.21"));
         assertThat(steps()).containsExactly("update-peer-urls", "rewrite-addresses node1", "restart node1");
     }
 
@@ -194,7 +197,14 @@ class AddressRepairTest {
         assertThat(plan().warnings()).isEmpty();
 
         move(3, "10.9.0.3");
-        assertThat(plan().warnings()).containsExactly(AddressMessage.ENDPOINT_LEFT_BEHIND.of("10.0.0.100"));
+        assertThat(plan().warnings()).containsExactly(AddressWarning.ENDPOINT_LEFT_BEHIND.of("10.0.0.100"));
+        assertThat(ProcedureWarning.undone(Repairs.readPlan(
+                                plan().toPlan("1", RepairKind.REPAIR, List.of()).toJson(), "plan.json")
+                        .warnings()))
+                .as("a resumed repair also exits with 3")
+                .singleElement()
+                .asString()
+                .contains("10.0.0.100 is in the old network");
     }
 
     @Test
@@ -202,7 +212,7 @@ class AddressRepairTest {
         Authority authority = Authority.create("kubernetes");
         filesOfFirst.put(CERTIFICATE, authority.server("api", "10.0.0.1").certificatePem());
         move(1, "10.0.0.21");
-        assertThat(plan().warnings()).containsExactly(AddressMessage.FOREIGN_CERTIFICATE.of("node1", CERTIFICATE));
+        assertThat(plan().warnings()).containsExactly(AddressWarning.FOREIGN_CERTIFICATE.of("node1", CERTIFICATE));
 
         authorities = Authorities.of(
                 Map.of("/ca.crt", authority.self().certificatePem().getBytes(StandardCharsets.UTF_8)));

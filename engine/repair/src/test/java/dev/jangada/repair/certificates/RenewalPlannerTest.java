@@ -150,7 +150,7 @@ class RenewalPlannerTest {
                         "restart [node2] [etcd, kube-apiserver]",
                         "write-kubeconfig [node1] []");
         assertThat(ends(draft.steps().getFirst())).containsOnly(inDays(365).toString());
-        assertThat(draft.warnings()).containsExactly(LocalizedMessage.of(CertificateMessage.VALID_UNTIL, inDays(365)));
+        assertThat(draft.warnings()).containsExactly(LocalizedMessage.of(CertificateWarning.VALID_UNTIL, inDays(365)));
         assertThat(steps(plan(DUE))).isEmpty();
     }
 
@@ -193,7 +193,7 @@ class RenewalPlannerTest {
                         "restart-static-pods [node3] [kube-scheduler, kube-vip, admin.conf]");
         assertThat(draft.warnings())
                 .map(LocalizedMessage::message)
-                .doesNotContain(CertificateMessage.POD_NOT_RESTARTED);
+                .doesNotContain(CertificateWarning.POD_NOT_RESTARTED);
     }
 
     @Test
@@ -207,7 +207,7 @@ class RenewalPlannerTest {
 
         assertThat(steps(draft)).noneMatch(step -> step.startsWith("restart-static-pods"));
         assertThat(draft.warnings())
-                .filteredOn(warning -> warning.message() == CertificateMessage.POD_NOT_RESTARTED)
+                .filteredOn(warning -> warning.message() == CertificateWarning.POD_NOT_RESTARTED)
                 .map(LocalizedMessage::arguments)
                 .containsExactly(
                         List.of("exporter", "node1, node2", "apiserver.crt"),
@@ -233,7 +233,7 @@ class RenewalPlannerTest {
 
         assertThat(draft.steps()).flatMap(PlannedStep::hosts).containsOnly("node1");
         assertThat(ends(draft.steps().getFirst())).containsExactly(inDays(200).toString());
-        assertThat(draft.warnings()).map(LocalizedMessage::message).contains(CertificateMessage.LIMITED_BY_CA);
+        assertThat(draft.warnings()).map(LocalizedMessage::message).contains(CertificateWarning.LIMITED_BY_CA);
     }
 
     @Test
@@ -246,7 +246,7 @@ class RenewalPlannerTest {
 
         assertThat(plan(ALL).obstacles())
                 .map(LocalizedMessage::message)
-                .containsExactly(CertificateMessage.LIMITED_BY_CA);
+                .containsExactly(CertificateWarning.LIMITED_BY_CA);
         assertThat(extended.obstacles()).isEmpty();
         assertThat(steps(extended))
                 .contains(
@@ -262,7 +262,7 @@ class RenewalPlannerTest {
 
         assertThat(plan(DUE).obstacles())
                 .containsExactly(
-                        LocalizedMessage.of(CertificateMessage.NO_KEY, "apiserver.crt", "node1", CA, inDays(3000)));
+                        LocalizedMessage.of(CertificateWarning.NO_KEY, "apiserver.crt", "node1", CA, inDays(3000)));
         assertThat(cluster.asked).containsExactly("node1");
     }
 
@@ -273,7 +273,7 @@ class RenewalPlannerTest {
         RepairDraft draft = plan(ALL);
 
         assertThat(steps(draft)).startsWith("renew-certificates [worker1] [kubelet-client-current.pem]");
-        assertThat(draft.warnings()).map(LocalizedMessage::message).contains(CertificateMessage.NOT_ON_WORKER);
+        assertThat(draft.warnings()).map(LocalizedMessage::message).contains(CertificateWarning.NOT_ON_WORKER);
     }
 
     @Test
@@ -281,7 +281,7 @@ class RenewalPlannerTest {
         certificates("node1", 5, ETCD);
         cluster.node(3).isReachable = false;
 
-        assertThat(plan(DUE).warnings()).map(LocalizedMessage::message).contains(CertificateMessage.NO_REDUNDANCY);
+        assertThat(plan(DUE).warnings()).map(LocalizedMessage::message).contains(CertificateWarning.NO_REDUNDANCY);
     }
 
     @Test
@@ -290,7 +290,7 @@ class RenewalPlannerTest {
         cluster.node(1).clockAhead = Duration.ofDays(-2);
 
         assertThat(plan(ALL).obstacles())
-                .containsExactly(LocalizedMessage.of(CertificateMessage.CLOCK_DIFFERS, "node1", Duration.ofDays(2)));
+                .containsExactly(LocalizedMessage.of(CertificateWarning.CLOCK_DIFFERS, "node1", Duration.ofDays(2)));
     }
 
     @ParameterizedTest

@@ -202,7 +202,7 @@ class BrokenFilesTest {
 
         RepairDraft draft = plan();
 
-        assertThat(draft.warnings()).extracting(LocalizedMessage::message).containsExactly(FilesMessage.OLDER_KEYS);
+        assertThat(draft.warnings()).extracting(LocalizedMessage::message).containsExactly(FilesWarning.OLDER_KEYS);
         assertThat(Repairs.plan("id", diagnose(), draft.access()).toString())
                 .contains("--etcd-server=", "apiserver.key")
                 .doesNotContain("overwritten", "PRIVATE", "AAAA");
@@ -218,7 +218,7 @@ class BrokenFilesTest {
         assertThat(steps()).startsWith(restores(PKI + "apiserver.crt", PKI + "apiserver.key"));
         assertThat(plan().warnings())
                 .extracting(LocalizedMessage::message)
-                .containsExactly(FilesMessage.OLDER_CERTIFICATE);
+                .containsExactly(FilesWarning.OLDER_CERTIFICATE);
     }
 
     @Test

@@ -78,7 +78,7 @@ class DeadBackendsTest {
         assertThat(plan(causes).steps())
                 .extracting(step -> step.type().code() + " " + step.hosts())
                 .containsExactly("suspend-extensions [node2]", "restart [node1, node2, node3]");
-        assertThat(plan(causes).warnings()).containsExactly(WebhookMessage.UNPROTECTED.of("a.example.com"));
+        assertThat(plan(causes).warnings()).containsExactly(WebhookWarning.UNPROTECTED.of("a.example.com"));
     }
 
     @Test
@@ -100,6 +100,6 @@ class DeadBackendsTest {
         assertThat(plan(causes).steps()).hasSize(1);
         assertThat(plan(causes).warnings())
                 .extracting(LocalizedMessage::message)
-                .containsExactly(WebhookMessage.UNSERVED);
+                .containsExactly(WebhookWarning.UNSERVED);
     }
 }

@@ -227,8 +227,8 @@ class ExtensionsTest {
         Cause cause = Cause.of(
                 "",
                 List.of("node1"),
-                WebhookMessage.MAY_RETURN.of(),
-                new Remedy.Manual(WebhookMessage.MAY_RETURN.of()));
+                WebhookWarning.MAY_RETURN.of(),
+                new Remedy.Manual(WebhookWarning.MAY_RETURN.of()));
         new SuspendExtensions().plan(List.of(cause), observed.observe(), draft);
         var step = (RepairStep) draft.steps().getFirst().type();
         var context = new StepContext(

@@ -106,7 +106,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
     }
 
     /** Stores a drill in which a workload has not started from a backup. */
-    void failDrill(String id, String workload) {
+    public void failDrill(String id, String workload) {
         try (Repository repository = open()) {
             Backup backup = new Backups(repository).find(id, Optional.empty());
             var record = new DrillRecord(
