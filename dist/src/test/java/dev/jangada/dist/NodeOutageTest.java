@@ -96,7 +96,7 @@ final class NodeOutageTest {
                         .as(restore.application.namespace())
                         .isEmpty();
             }
-            restore.user.succeeds("restore", "resume", restore.user.newestRestore());
+            restore.user.succeeds("restore", "resume", restore.user.newestRestore(), "--yes");
             assertThat(restore.application.checksumsAtStart()).isEqualTo(restore.checksums);
             restore.application.scale(0);
         }

@@ -300,10 +300,19 @@ record RestoreRun(
         }
     }
 
-    /** Continues a restore that was begun, without asking again, and reports. */
+    /** Continues a restore that was begun, and reports. It asks again only if it would replace data that is newer than the last answer. */
     int resume(ApplyOptions options, boolean rehearsal) throws IOException {
         try (RestoreOutput output = options.output.open(jangada, followUp(options, rehearsal))) {
-            return execute(options, output, ApplyRestore.of(cluster, restore, rehearsal), rehearsal);
+            ApplyRestore apply = ApplyRestore.of(cluster, restore, rehearsal);
+            String resume = followUp(options, rehearsal).resume(folder().id());
+            Optional<Problem> outdated = options.force ? Optional.empty() : apply.checkResume(resume);
+            if (outdated.isPresent() && !jangada.globals().yes()) {
+                output.plan(this);
+                jangada.terminal().flush();
+                jangada.terminal().warn(outdated.get());
+                options.confirm(jangada, plan(), resume);
+            }
+            return execute(options, output, apply, rehearsal);
         }
     }
 

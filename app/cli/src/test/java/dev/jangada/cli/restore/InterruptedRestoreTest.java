@@ -116,6 +116,13 @@ class InterruptedRestoreTest {
         assertThat(undo.code()).as(undo.err()).isZero();
         assertThat(undo.out()).contains("Nothing to do");
         assertThat(advice.finding(FindingType.RESTORE_INTERRUPTED)).isEmpty();
+
+        CliResult refused = jangada("restore", "resume", id, "--yes");
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).contains("was undone", "--force");
+        assertThat(there("early")).isZero();
+        assertThat(jangada("restore", "resume", id, "--force").code()).isZero();
+        assertThat(there("early")).isEqualTo(OBJECTS);
     }
 
     /** Begins a restore, and ends it when it has written some objects and the next ones meet a fault. */

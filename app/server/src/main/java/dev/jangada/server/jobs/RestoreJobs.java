@@ -307,8 +307,12 @@ public final class RestoreJobs {
         job.expect(plan.header().writes());
         try (PlannedRestore restore =
                 PlannedRestore.open(data.sources(), restores, plan, SourceName.Live.CURRENT, () -> folder)) {
-            ApplyRestore.Result result = ApplyRestore.of(data.cluster(), restore, false)
-                    .run(data.cluster().hints().command(folder.id()), VOLUME_TIMEOUT, job);
+            ApplyRestore apply = ApplyRestore.of(data.cluster(), restore, false);
+            String resume = data.cluster().hints().command(folder.id());
+            apply.checkResume(resume).ifPresent(outdated -> {
+                throw outdated;
+            });
+            ApplyRestore.Result result = apply.run(resume, VOLUME_TIMEOUT, job);
             Optional<Problem> error = result.stopped()
                     .or(() -> result.notRecorded()
                             .map(why -> new Problem(why, why.exitCode(), JobsMessage.NOT_RECORDED, why)));

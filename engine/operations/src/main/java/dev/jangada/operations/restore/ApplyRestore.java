@@ -1,5 +1,8 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
+import dev.jangada.kube.model.ObjectKey;
+import java.nio.file.Files;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
@@ -95,6 +98,33 @@ public final class ApplyRestore {
     /** Lets it overwrite volumes although the repository lacks some of their data. */
     public void force() {
         isForced = true;
+    }
+
+    /**
+     * Checks that the confirmation of a restore that has begun still holds. Only a user who insists may resume without this.
+     *
+     * @param resume the arguments of {@code jangada restore resume} that continue this restore, for messages
+     * @return why the user must confirm it again; empty if there is no need, or it has not begun
+     * @throws Problem if it was undone, or someone else has taken over one of its PVCs ({@link ExitCode#REFUSED})
+     */
+    public Optional<Problem> checkResume(String resume) {
+        if (!Files.exists(restore.folder().journal())) {
+            return Optional.empty();
+        }
+        if (restore.restores().isUndone(restore.folder())) {
+            throw new Problem(ExitCode.REFUSED, ApplyWarning.RESUME_UNDONE, resume);
+        }
+        OutdatedWrites writes = OutdatedWrites.of(restore.plan(), restore.folder(), restore.target());
+        if (!writes.takenOver().isEmpty()) {
+            throw new Problem(ExitCode.REFUSED, ApplyWarning.RESUME_TAKEN_OVER, names(writes.takenOver()), resume);
+        }
+        return Optional.of(writes.used())
+                .filter(pvcs -> !pvcs.isEmpty())
+                .map(pvcs -> new Problem(ExitCode.REFUSED, ApplyWarning.RESUME_USED, names(pvcs), resume));
+    }
+
+    private static String names(List<ObjectKey> pvcs) {
+        return pvcs.stream().map(ObjectKey::path).collect(Collectors.joining(", "));
     }
 
     /**

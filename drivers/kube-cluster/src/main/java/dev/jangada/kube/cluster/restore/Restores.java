@@ -1,5 +1,6 @@
 package dev.jangada.kube.cluster.restore;
 
+import java.util.HashSet;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
@@ -129,6 +130,13 @@ public final class Restores {
             }
         });
         return unfinished;
+    }
+
+    /** Whether an undo of a restore has ended, even in part, and was not undone itself. */
+    public boolean isUndone(RestoreFolder restore) {
+        var standing = new HashSet<String>();
+        forEachNotUndone(summary -> standing.add(summary.folder().id()));
+        return has(restore.id()) && Files.exists(restore.journal()) && !standing.contains(restore.id());
     }
 
     /** Whether a plan undoes one of the {@link #unfinished} restores. */

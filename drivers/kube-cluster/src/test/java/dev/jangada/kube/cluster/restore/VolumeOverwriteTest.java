@@ -1,5 +1,7 @@
 package dev.jangada.kube.cluster.restore;
 
+import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -208,6 +210,27 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         files.whileWriting = () -> {};
         assertThat(undo(plan).failures()).isEmpty();
         assertThat(files.nodes).containsEntry("anywhere", node);
+    }
+
+    @Test
+    void aResumeIsOutdatedOnceThePvcWasUsedOrRestoredByAnother() {
+        application("late");
+        Plan first = planOverwrite("late");
+        List<ObjectKey> pvc = List.of(entry(first, "data-db-0").target());
+        Supplier<OutdatedWrites> outdated = () -> OutdatedWrites.of(first, Restoring.folder(first), live);
+        assertThat(outdated.get()).as("the application runs").isEqualTo(new OutdatedWrites(List.of(), pvc));
+
+        files.whileWriting = FULL_DISK;
+        assertThat(reasons(apply(first, live))).containsExactly(RestoreMessage.DATA_FAILED);
+        assertThat(outdated.get()).as("it waits for this restore").isEqualTo(new OutdatedWrites(List.of(), List.of()));
+
+        Plan second = planOverwrite("late");
+        assertThat(reasons(apply(second, live))).containsExactly(RestoreMessage.DATA_FAILED);
+        assertThat(outdated.get().takenOver()).as("another restore has begun").isEqualTo(pvc);
+
+        files.whileWriting = () -> {};
+        assertThat(apply(second, live).failures()).isEmpty();
+        assertThat(outdated.get().takenOver()).as("another restore has ended").isEqualTo(pvc);
     }
 
     @Test
