@@ -13,6 +13,9 @@ public record LockStep(HostScripts scripts, ProcedurePlan plan, Optional<String>
     /** The {@linkplain StepKind#code code} of this step in every procedure. */
     public static final String CODE = "lock";
 
+    /** The code of the step that calls {@link #release} in every procedure. */
+    public static final String UNLOCK_CODE = "unlock";
+
     @Override
     public boolean isDone() {
         return script(scripts).test("is-taken");

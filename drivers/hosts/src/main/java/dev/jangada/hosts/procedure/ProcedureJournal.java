@@ -55,6 +55,14 @@ public final class ProcedureJournal {
                         && line.path("event").asText().equals("end"));
     }
 
+    /** Whether this workstation has begun to unlock the hosts, at the end of the procedure or of its abort. */
+    static boolean hasUnlocked(JournalFolder folder) {
+        return read(folder).stream()
+                .anyMatch(line -> line.path("step").asText().equals(LockStep.UNLOCK_CODE)
+                        || (line.path("step").asText().equals(LockStep.CODE)
+                                && line.path("event").asText().equals("undo")));
+    }
+
     /**
      * How long each step took, by its code, in the order in which the steps ran. A step begins where the previous one ended, so the times add
      * up to the total, without the pauses between runs.

@@ -18,6 +18,8 @@ public enum ProcedureMessage implements Message {
     OTHER_MACHINE,
     /** No host knows the procedure: ID. */
     NOT_ON_HOSTS,
+    /** Another workstation has finished or aborted the procedure: ID. */
+    ENDED_ELSEWHERE,
     STEP,
     /** A step: its code, host. */
     STEP_ON_HOST

@@ -26,16 +26,16 @@ public record UnfinishedProcedure<P extends ProcedurePlan>(P plan, Optional<Stri
      *
      * @param cluster the name of the cluster in the settings
      * @return empty if there is none
-     * @throws Problem if there is only one of another cluster, or a plan is from a newer Jangada
+     * @throws Problem if there is only one of another cluster, or one that another workstation has ended, or a plan is from a newer Jangada
      */
     public static <P extends ProcedurePlan> Optional<UnfinishedProcedure<P>> find(
             ProcedureStore<P> local, HostConnections hosts, Optional<String> cluster) {
         var ownership = new PlanOwnership(hosts, cluster);
-        Optional<P> own = local.newest((folder, plan) -> ownership
+        Optional<JournalFolder> ownFolder = local.newest((folder, plan) -> ownership
                         .mismatch(plan, ProcedureJournal.hasLocked(folder))
                         .isEmpty())
-                .filter(UnfinishedProcedure::isUnfinished)
-                .map(local::plan);
+                .filter(UnfinishedProcedure::isUnfinished);
+        Optional<P> own = ownFolder.map(local::plan);
         // Of two procedures that started at the same time, each has locked some hosts.
         List<UnfinishedProcedure<P>> locks = locks(hosts, local.reader());
         Optional<UnfinishedProcedure<P>> active = locks.stream()
@@ -54,6 +54,13 @@ public record UnfinishedProcedure<P extends ProcedurePlan>(P plan, Optional<Stri
                     .flatMap(folder -> ownership.mismatch(local.plan(folder), ProcedureJournal.hasLocked(folder)))
                     .ifPresent(UnfinishedProcedure::refuse);
         }
+        ownFolder.filter(folder -> !ProcedureJournal.hasUnlocked(folder)).ifPresent(folder -> {
+            // The cluster may have run for weeks since. Both a resume and an abort would give it old data.
+            if (hosts.reachable().values().stream()
+                    .anyMatch(host -> LockStep.isReleased(new HostScripts(host.asRoot(), folder.id())))) {
+                refuse(LocalizedMessage.of(ProcedureMessage.ENDED_ELSEWHERE, folder.id()));
+            }
+        });
         return own.map(plan -> new UnfinishedProcedure<>(plan, Optional.empty()));
     }
 

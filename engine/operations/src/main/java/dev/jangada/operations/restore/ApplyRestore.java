@@ -1,8 +1,5 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
-import dev.jangada.kube.model.ObjectKey;
-import java.nio.file.Files;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
@@ -17,7 +14,9 @@ import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
+import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
 import dev.jangada.kube.cluster.restore.readiness.ReadinessCheck;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.problem.ExitCode;
@@ -26,6 +25,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -109,7 +109,7 @@ public enum StepType implements StepKind {
     UPDATE_ADDRESSES("update-addresses", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new UpdateAddresses(context)),
     /** Checks API servers, data, system Pods, DNS, a kubeconfig and workloads. */
     CHECK_CLUSTER("check-cluster", WORKSTATION, COMMIT, Undo.NO, (context, _) -> new CheckCluster(context)),
-    UNLOCK("unlock", ALL_AT_ONCE, COMMIT, Undo.NO, Unlock::new, "lock release");
+    UNLOCK(LockStep.UNLOCK_CODE, ALL_AT_ONCE, COMMIT, Undo.NO, Unlock::new, "lock release");
 
     /**
      * The procedure that gives all members new data.

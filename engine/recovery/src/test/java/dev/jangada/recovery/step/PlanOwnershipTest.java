@@ -3,6 +3,7 @@ package dev.jangada.recovery.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.files.journal.Journal;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.facts.EtcdRunner;
 import dev.jangada.hosts.inventory.HostRole;
@@ -14,6 +15,7 @@ import dev.jangada.hosts.procedure.PlanTarget;
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.hosts.procedure.ProcedureStore;
 import dev.jangada.hosts.procedure.UnfinishedProcedure;
+import dev.jangada.kube.model.Json;
 import dev.jangada.recovery.FakeHost;
 import dev.jangada.recovery.plan.PlannedMember;
 import dev.jangada.recovery.plan.RecoveryCase;
@@ -134,6 +136,20 @@ class PlanOwnershipTest {
         RecoveryPlan plan = save(boundTo(staging(), UNNAMED));
         lock(staging(), plan);
         assertThat(find(cluster("staging", "1", "staging.example"), UNNAMED)).hasValue(plan);
+    }
+
+    @Test
+    void aProcedureThatAnotherWorkstationHasEndedIsNeitherResumedNorAborted() {
+        RecoveryPlan plan = save(boundTo(staging(), UNNAMED));
+        lock(staging(), plan);
+        LockStep.release(new HostScripts(staging().get("node1"), plan.id()));
+        assertThatThrownBy(() -> find(staging(), UNNAMED)).hasMessageContaining("from another machine");
+
+        try (Journal journal =
+                Journal.open(local().newest((_, _) -> true).orElseThrow().journal())) {
+            journal.appendAndSync(Json.object().put("step", "unlock").put("event", "begin"));
+        }
+        assertThat(find(staging(), UNNAMED)).as("killed in its own last step").hasValue(plan);
     }
 
     @Test

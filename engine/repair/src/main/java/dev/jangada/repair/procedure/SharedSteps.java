@@ -33,7 +33,7 @@ final class SharedSteps {
             .withoutUndo();
 
     static final RepairStepType UNLOCK = RepairStepType.of(
-                    "unlock", RepairMessage.UNLOCK_TITLE, RepairMessage.UNLOCK, Scope.ALL_AT_ONCE, _ -> {})
+                    LockStep.UNLOCK_CODE, RepairMessage.UNLOCK_TITLE, RepairMessage.UNLOCK, Scope.ALL_AT_ONCE, _ -> {})
             .withoutUndo();
 
     static final List<RepairStepType> ALL = List.of(LOCK, RESTART, START, CHECK, UNLOCK);

@@ -1,7 +1,5 @@
 package dev.jangada.kube.cluster.restore;
 
-import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,7 @@ import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.lab.Standalone;
@@ -21,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

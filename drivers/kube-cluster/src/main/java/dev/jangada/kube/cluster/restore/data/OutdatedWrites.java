@@ -75,6 +75,7 @@ public record OutdatedWrites(List<ObjectKey> takenOver, List<ObjectKey> used) {
     private static boolean isKeptFromPods(KubeObject pvc, ObjectSource cluster) {
         VolumeUsers users = VolumeUsers.of(cluster, pvc.key());
         return users.running().stream().allMatch(HeldPvcs::isTerminating)
-                && (!users.stopped().isEmpty() || !DataMarks.incompleteSince(pvc).isEmpty());
+                && (!users.stopped().isEmpty()
+                        || !DataMarks.incompleteSince(pvc).isEmpty());
     }
 }
