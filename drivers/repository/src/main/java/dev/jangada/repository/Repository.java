@@ -17,6 +17,7 @@ import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.check.StoredPacks;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
+import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.repository.documents.DamageLog;
 import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.documents.RecentFiles;
@@ -343,6 +344,11 @@ public final class Repository implements AutoCloseable {
     /** Whether directories are cached on this machine. If not, reading one takes a request to the storage. */
     public boolean hasCache() {
         return options.cache().isPresent();
+    }
+
+    /** Returns the master key, to encrypt what is stored outside the repository. */
+    public EncryptionKey key() {
+        return unlocked.key();
     }
 
     /** Returns the key files, to list, add and remove passphrases. */

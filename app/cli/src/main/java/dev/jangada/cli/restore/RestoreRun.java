@@ -280,7 +280,7 @@ record RestoreRun(
         try (RestoreOutput output = options.output.open(jangada, followUp(options, rehearsal))) {
             ApplyRestore apply;
             try {
-                apply = ApplyRestore.of(cluster, restore, rehearsal);
+                apply = ApplyRestore.of(cluster, restore, rehearsal).force(options.force);
             } catch (Problem refused) {
                 restore.discard();
                 throw refused;
@@ -303,9 +303,9 @@ record RestoreRun(
     /** Continues a restore that was begun, and reports. It asks again only if it would replace data that is newer than the last answer. */
     int resume(ApplyOptions options, boolean rehearsal) throws IOException {
         try (RestoreOutput output = options.output.open(jangada, followUp(options, rehearsal))) {
-            ApplyRestore apply = ApplyRestore.of(cluster, restore, rehearsal);
+            ApplyRestore apply = ApplyRestore.of(cluster, restore, rehearsal).force(options.force);
             String resume = followUp(options, rehearsal).resume(folder().id());
-            Optional<Problem> outdated = options.force ? Optional.empty() : apply.checkResume(resume);
+            Optional<Problem> outdated = apply.checkResume(resume);
             if (outdated.isPresent() && !jangada.globals().yes()) {
                 output.plan(this);
                 jangada.terminal().flush();
@@ -326,9 +326,6 @@ record RestoreRun(
     private int execute(ApplyOptions options, RestoreOutput output, ApplyRestore apply, boolean rehearsal) {
         String resume = followUp(options, rehearsal).resume(folder().id());
         Terminal terminal = jangada.terminal();
-        if (options.force) {
-            apply.force();
-        }
         ApplyRestore.Result result;
         long objects;
         try (Progress progress = output.progress()) {

@@ -19,7 +19,7 @@ final class RestoreUndoCommand extends EarlierRestoreCommand {
     private static final Set<RestoreMessage> KEPT =
             Set.of(RestoreMessage.CHANGED_SINCE, RestoreMessage.STILL_USED, RestoreMessage.USERS_UNKNOWN);
 
-    /** Only needed to undo a restore that has overwritten volume data. */
+    /** Only needed to undo a restore that has overwritten volume data or Secrets. */
     @Mixin
     private RepositoryAccessOptions repository = new RepositoryAccessOptions();
 

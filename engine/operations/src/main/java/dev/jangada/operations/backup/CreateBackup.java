@@ -278,6 +278,8 @@ public final class CreateBackup implements AutoCloseable {
         boolean withVolumes = request.includesVolumes(cluster);
         CreatedBackup created = store(listener.backupStarts());
         listener.backupStored(created, withVolumes);
+        // Backups run regularly, and another restore may never come.
+        cluster.restores().expireSecrets(cluster.clock().instant(), cluster.notices()::warn);
         Optional<VolumeRun> volumes = withVolumes
                 ? Optional.of(new BackupVolumes(cluster)
                         .run(

@@ -319,6 +319,8 @@ public final class Move implements AutoCloseable {
             }
         });
         if (result.isReady()) {
+            // Only a copy that is interrupted is ever undone.
+            steps().begun(Steps.Kind.OBJECTS).forEach(RestoreFolder::expireSecrets);
             enter(MovePhase.MOVED);
         }
         return result;
@@ -537,7 +539,8 @@ public final class Move implements AutoCloseable {
     }
 
     private Destination destination(Timeouts timeouts, MoveListener listener) {
-        var restores = new StepRestores(journal(), sides.target(), this::repository, timeouts.volumes(), listener);
+        var restores = new StepRestores(
+                journal(), sides.source(), sides.target(), this::repository, timeouts.volumes(), listener);
         return sides.isOneCluster() ? new OtherVolumes(sides, restores) : new OtherCluster(sides, restores);
     }
 

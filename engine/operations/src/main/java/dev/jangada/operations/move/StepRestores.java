@@ -11,6 +11,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.ApplyRestore;
 import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -27,10 +28,16 @@ import java.util.function.Supplier;
  */
 record StepRestores(
         MoveJournal journal,
+        Cluster source,
         Cluster target,
         Supplier<Repository> repository,
         Duration volumeTimeout,
         MoveListener listener) {
+
+    /** The Secrets that a step has saved are encrypted with the key of the source's repository. */
+    private SourceOpener sources() {
+        return new SourceOpener(target.api(), source::repository, target.moments(), target.hints());
+    }
 
     Steps steps() {
         return new Steps(journal.folder());
@@ -43,9 +50,9 @@ record StepRestores(
     }
 
     /** Applies or resumes the plan in a folder, and returns what has failed. The caller closes both sides. */
-    List<RestoreReport.Failure> apply(RestoreFolder folder, ObjectSource source, LiveSource live) {
+    List<RestoreReport.Failure> apply(RestoreFolder folder, ObjectSource objects, LiveSource live) {
         return apply(new PlannedRestore(
-                target.restores(), folder, Plan.open(folder.plan()), source, live, List.of(), List.of()));
+                target.restores(), folder, Plan.open(folder.plan()), objects, live, List.of(), List.of()));
     }
 
     private List<RestoreReport.Failure> apply(PlannedRestore restore) {
@@ -61,7 +68,7 @@ record StepRestores(
                 .filter(undo -> undo.ended().isEmpty())
                 .ifPresent(undo -> {
                     try (var again = PlannedRestore.open(
-                            target.sources(), target.restores(), undo.plan(), SourceName.Live.CURRENT, undo::folder)) {
+                            sources(), target.restores(), undo.plan(), SourceName.Live.CURRENT, undo::folder)) {
                         var _ = apply(again);
                     }
                 });
@@ -72,7 +79,7 @@ record StepRestores(
 
     PlannedRestore planUndo(RestoreFolder done) {
         return PlannedRestore.undo(
-                target.sources(),
+                sources(),
                 target.restores(),
                 done,
                 SourceName.Live.CURRENT,

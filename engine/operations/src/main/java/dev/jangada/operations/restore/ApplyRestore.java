@@ -16,9 +16,12 @@ import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
 import dev.jangada.kube.cluster.restore.readiness.ReadinessCheck;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.source.ClusterStateSource;
+import dev.jangada.operations.source.EncryptedSecrets;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -35,6 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,20 +99,21 @@ public final class ApplyRestore {
         return apply;
     }
 
-    /** Lets it overwrite volumes although the repository lacks some of their data. */
-    public void force() {
-        isForced = true;
+    /** Sets whether the user insists, so that neither an {@link ApplyWarning} nor missing volume data holds the restore back. */
+    public ApplyRestore force(boolean insists) {
+        isForced = insists;
+        return this;
     }
 
     /**
-     * Checks that the confirmation of a restore that has begun still holds. Only a user who insists may resume without this.
+     * Checks that the confirmation of a restore that has begun still holds.
      *
      * @param resume the arguments of {@code jangada restore resume} that continue this restore, for messages
      * @return why the user must confirm it again; empty if there is no need, or it has not begun
      * @throws Problem if it was undone, or someone else has taken over one of its PVCs ({@link ExitCode#REFUSED})
      */
     public Optional<Problem> checkResume(String resume) {
-        if (!Files.exists(restore.folder().journal())) {
+        if (isForced || !Files.exists(restore.folder().journal())) {
             return Optional.empty();
         }
         if (restore.restores().isUndone(restore.folder())) {
@@ -136,13 +141,15 @@ public final class ApplyRestore {
      * @param volumeTimeout how long to wait until the next volume is bound, when everything else is restored
      */
     public Result run(String resume, Duration volumeTimeout, RestoreListener listener) {
+        restore.restores().expireSecrets(cluster.clock().instant(), cluster.notices()::warn);
         List<StoredData> files = DataSession.files(restore.plan());
-        if (files.isEmpty()) {
-            return run(resume, volumeTimeout, listener, Optional.empty(), origin);
-        }
         // A plan that only overwrites a volume has no backup open as its source.
-        Optional<Repository> open =
-                origin.map(ClusterStateSource.Origin::repository).or(restore::repository);
+        Optional<Repository> open = origin.map(ClusterStateSource.Origin::repository)
+                .or(restore::repository)
+                .or(() -> restore.source().as(EncryptedSecrets.class).flatMap(EncryptedSecrets::repository));
+        if (files.isEmpty()) {
+            return run(resume, volumeTimeout, listener, Optional.empty(), origin, open);
+        }
         try (Repository own = open.isEmpty() ? cluster.repository().open() : null) {
             Repository repository = own == null ? open.orElseThrow() : own;
             if (!isForced) {
@@ -155,7 +162,8 @@ public final class ApplyRestore {
                         volumeTimeout,
                         listener,
                         Optional.of(data),
-                        origin.or(() -> backupOf(repository, data.backups().getFirst())));
+                        origin.or(() -> backupOf(repository, data.backups().getFirst())),
+                        Optional.of(repository));
             }
         }
     }
@@ -164,7 +172,12 @@ public final class ApplyRestore {
     public void endWithoutWrites() {
         if (restore.restores().undoesUnfinished(restore.plan())) {
             var _ = restore.apply(
-                    cluster.tool(), restore.folder().id(), Duration.ZERO, new RestoreListener() {}, Optional.empty());
+                    cluster.tool(),
+                    restore.folder().id(),
+                    Duration.ZERO,
+                    new RestoreListener() {},
+                    Optional.empty(),
+                    UnaryOperator::identity);
             new RestoreSource(cluster, restore, Optional.empty(), List.of()).settle();
         } else {
             restore.discard();
@@ -190,7 +203,31 @@ public final class ApplyRestore {
                     id,
                     volumeTimeout,
                     listener,
-                    Optional.ofNullable(data).map(DataSession::access));
+                    Optional.ofNullable(data).map(DataSession::access),
+                    () -> EncryptedSecrets.newKey(restore.folder(), Optional.of(repository.get())));
+        }
+    }
+
+    /** Makes the key of the saved Secrets, under that of the repository that is open already, or else of the user's. */
+    private UnaryOperator<KubeObject> encryption(Optional<Repository> open, String resume) {
+        cluster.repository().copy().ifPresent(copy -> restore.folder().noteRepositoryCopy(copy.name()));
+        try (Repository own = open.isPresent() ? null : openIfAny(resume).orElse(null)) {
+            return EncryptedSecrets.newKey(restore.folder(), open.or(() -> Optional.ofNullable(own)));
+        }
+    }
+
+    private Optional<Repository> openIfAny(String resume) {
+        RepositoryOpener opener = cluster.repository();
+        try {
+            return opener.isConfigured() && opener.exists() ? Optional.of(opener.open()) : Optional.empty();
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+            if (isForced) {
+                return Optional.empty();
+            }
+            throw new Problem(problem, ExitCode.REFUSED, ApplyWarning.SECRETS_NOT_ENCRYPTED, problem, resume);
         }
     }
 
@@ -218,7 +255,8 @@ public final class ApplyRestore {
             Duration volumeTimeout,
             RestoreListener listener,
             Optional<DataSession> data,
-            Optional<ClusterStateSource.Origin> origin) {
+            Optional<ClusterStateSource.Origin> origin,
+            Optional<Repository> repository) {
         Optional<VolumeAccess> access = data.map(DataSession::access);
         if (origin.isPresent() || access.isPresent()) {
             cluster.repository().copy().ifPresent(copy -> restore.folder().noteRepositoryCopy(copy.name()));
@@ -231,7 +269,8 @@ public final class ApplyRestore {
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;
         try {
-            report = restore.apply(cluster.tool(), resume, volumeTimeout, listener, access);
+            report = restore.apply(
+                    cluster.tool(), resume, volumeTimeout, listener, access, () -> encryption(repository, resume));
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;

@@ -16,12 +16,15 @@ import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.ReadResult;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.operations.source.EncryptedSecrets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The objects of the target that a plan changes or deletes, directly or through their owners, as a source: they are saved before the plan is applied. */
 final class OverwrittenObjects implements ObjectSource {
@@ -32,8 +35,10 @@ final class OverwrittenObjects implements ObjectSource {
     private final ObjectSource target;
     private final Map<GroupKind, Set<ObjectKey>> keys = new LinkedHashMap<>();
     private final KindCatalog kinds;
+    private final UnaryOperator<KubeObject> encrypt;
 
-    OverwrittenObjects(ObjectSource target, Plan plan) {
+    /** @param encryption is asked only if there are Secrets */
+    OverwrittenObjects(ObjectSource target, Plan plan, Supplier<UnaryOperator<KubeObject>> encryption) {
         this.target = target;
         plan.entries((entry, _) -> {
             if ((entry.action() == Action.CHANGE && !entry.isDataOnly()) || entry.action() == Action.DELETE) {
@@ -49,6 +54,7 @@ final class OverwrittenObjects implements ObjectSource {
                 }
             }
         });
+        this.encrypt = keys.containsKey(EncryptedSecrets.SECRET) ? encryption.get() : UnaryOperator.identity();
         this.kinds = new KindCatalog(
                 target.provenance().source(),
                 keys.keySet().stream()
@@ -89,7 +95,7 @@ final class OverwrittenObjects implements ObjectSource {
         ObjectSink taker = sink.through(object -> {
                     taken[0]++;
                     taken[1] += object.json().length;
-                    return object;
+                    return encrypt.apply(object);
                 })
                 .filter(object -> wanted.contains(object.key()) && selection.matches(object));
         if (wanted.size() > FEW) {
@@ -107,7 +113,8 @@ final class OverwrittenObjects implements ObjectSource {
     @Override
     public Optional<KubeObject> get(ResourceKind kind, String namespace, String name) {
         return target.get(kind, namespace, name)
-                .filter(object -> keys.getOrDefault(kind.groupKind(), Set.of()).contains(object.key()));
+                .filter(object -> keys.getOrDefault(kind.groupKind(), Set.of()).contains(object.key()))
+                .map(encrypt);
     }
 
     @Override

@@ -24,6 +24,7 @@ import dev.jangada.kube.dump.DumpSource;
 import dev.jangada.kube.dump.DumpWriter;
 import dev.jangada.kube.dump.convert.VersionConverter;
 import dev.jangada.kube.model.Gap;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.Selection;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -262,6 +264,7 @@ public record PlannedRestore(
      * @param resume the arguments of {@code jangada restore resume} that continue it, for messages
      * @param waitForVolumes how long to wait until the next volume is bound, when everything else is restored
      * @param access empty if the plan writes no volume data
+     * @param encryption makes the key for the saved Secrets, if there are any
      * @throws Problem if it cannot go on; the journal has everything that was done until then
      * @throws java.util.concurrent.CancellationException if the thread is interrupted; the journal has everything that was done until then
      */
@@ -270,9 +273,10 @@ public record PlannedRestore(
             String resume,
             Duration waitForVolumes,
             RestoreListener listener,
-            Optional<VolumeAccess> access) {
+            Optional<VolumeAccess> access,
+            Supplier<UnaryOperator<KubeObject>> encryption) {
         LiveSource cluster = liveTarget();
-        saveOverwritten(tool, resume);
+        saveOverwritten(tool, resume, encryption);
         StoppedObjects.saveHeldBack(plan, folder, source);
         listener.onWave(Wave.DEFINITIONS);
         new Applier(
@@ -294,13 +298,13 @@ public record PlannedRestore(
     }
 
     /** Saves the objects that will be overwritten or deleted; only once, because a second execution finds changed ones. */
-    private void saveOverwritten(String tool, String resume) {
+    private void saveOverwritten(String tool, String resume, Supplier<UnaryOperator<KubeObject>> encryption) {
         Path before = folder.before();
         boolean tried = Files.exists(before);
         if (tried && isComplete(before)) {
             return;
         }
-        var objects = new OverwrittenObjects(target, plan);
+        var objects = new OverwrittenObjects(target, plan, encryption);
         if (objects.isEmpty()) {
             return;
         }

@@ -1,6 +1,7 @@
 package dev.jangada.operations.source;
 
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.dump.DefaultNamespace;
 import dev.jangada.kube.dump.DumpSource;
@@ -117,7 +118,10 @@ public final class SourceOpener {
                 source.notes()
                         .forEach(note ->
                                 notices.warn(note.message(), note.arguments().toArray()));
-                yield new DumpedObjects(source, new PartialObjectsReport(notices, true));
+                ObjectSource objects = RestoreFolder.ofSaved(dump.path())
+                        .<ObjectSource>map(restore -> new EncryptedSecrets(source, restore, backups::repository))
+                        .orElse(source);
+                yield new DumpedObjects(objects, new PartialObjectsReport(notices, true));
             }
             case SourceName.EtcdFile file -> {
                 EtcdSource etcd = etcdFiles.open(file, checked, role);

@@ -48,6 +48,32 @@ public record RestoreFolder(JournalFolder state) {
         return path().resolve("before");
     }
 
+    /** The restore whose {@link #before} a dump is; empty for any other dump. */
+    public static Optional<RestoreFolder> ofSaved(Path dump) {
+        Path directory = dump.toAbsolutePath().normalize();
+        return Optional.ofNullable(directory.getParent())
+                .map(RestoreFolder::new)
+                .filter(restore -> restore.before().equals(directory) && Files.exists(restore.plan()));
+    }
+
+    /** The key of the Secrets in {@link #before}. It does not exist if there are none, they have expired, or 1.2.0 has saved them. */
+    public Path secretsKey() {
+        return path().resolve("secrets.key");
+    }
+
+    /**
+     * Makes the saved Secrets unreadable for good.
+     *
+     * @throws dev.jangada.problem.Problem if the folder cannot be written
+     */
+    public void expireSecrets() {
+        try {
+            Files.deleteIfExists(secretsKey());
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(path(), e);
+        }
+    }
+
     /** The name of the copy of the repository in which this restore has begun; empty for any other repository. */
     public Optional<String> repositoryCopy() {
         try {

@@ -67,6 +67,7 @@ public enum RestoreMessage implements Message, Coded {
     NO_RESTORE("no-restore"),
     UNDOES("undoes"),
     CHANGED_SINCE("changed-since"),
+    SECRET_EXPIRED("secret-expired"),
     STILL_USED("still-used"),
     USERS_UNKNOWN("users-unknown"),
     NOT_EMPTY("not-empty"),

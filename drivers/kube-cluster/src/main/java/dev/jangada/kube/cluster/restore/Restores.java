@@ -8,6 +8,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 
 /** The restores that a user has planned or run on this machine, and the key of the fingerprints in their plans. */
 public final class Restores {
+
+    /** How long the Secrets that a restore has saved can be put back, as with the data of volumes. */
+    public static final Duration SECRETS_KEPT = Duration.ofDays(30);
 
     private final Path directory;
     private final JournalFolders folders;
@@ -70,6 +74,7 @@ public final class Restores {
             Files.deleteIfExists(folder.plan());
             Files.deleteIfExists(folder.objectsToStart());
             Files.deleteIfExists(folder.heldBackObjects());
+            Files.deleteIfExists(folder.secretsKey());
             Files.delete(folder.path());
             return true;
         } catch (IOException e) {
@@ -84,6 +89,34 @@ public final class Restores {
      */
     public void remove(RestoreFolder folder) {
         folders.remove(folder.state());
+    }
+
+    /**
+     * Lets the saved Secrets expire of all restores that ended more than {@link #SECRETS_KEPT} ago. Those of an interrupted restore stay
+     * until it is resumed or undone.
+     *
+     * @param failures gets the problems with single restores
+     */
+    public void expireSecrets(Instant now, Consumer<Problem> failures) {
+        try {
+            for (RestoreFolder folder : list()) {
+                try {
+                    if (Files.exists(folder.secretsKey()) && hasEndedBefore(folder, now.minus(SECRETS_KEPT))) {
+                        folder.expireSecrets();
+                    }
+                } catch (Problem problem) {
+                    failures.accept(problem);
+                }
+            }
+        } catch (Problem problem) {
+            failures.accept(problem);
+        }
+    }
+
+    private boolean hasEndedBefore(RestoreFolder folder, Instant time) {
+        RestoreSummary summary = RestoreSummary.of(folder);
+        return summary.ended().or(summary::began).filter(time::isAfter).isPresent()
+                && (summary.ended().isPresent() || isUndone(folder));
     }
 
     /**

@@ -60,6 +60,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -359,10 +360,23 @@ public final class UndoPlanner {
         }
         return switch (entry.action()) {
             case CREATE -> live.flatMap(object -> undoCreate(entry, number, object, written));
-            case CHANGE -> undoChange(entry, number, live, written);
-            case DELETE -> undoDelete(entry, live);
+            case CHANGE -> unlessExpired(entry, () -> undoChange(entry, number, live, written));
+            case DELETE -> unlessExpired(entry, () -> undoDelete(entry, live));
             case SAME, SKIP, CANNOT -> Optional.empty();
         };
+    }
+
+    private static Optional<PlanEntry> unlessExpired(PlanEntry entry, Supplier<Optional<PlanEntry>> undo) {
+        try {
+            return undo.get();
+        } catch (Problem problem) {
+            if (!problem.is(RestoreMessage.SECRET_EXPIRED)) {
+                throw problem;
+            }
+            return Optional.of(builder(Action.CANNOT, entry)
+                    .reason(Reason.of(RestoreMessage.SECRET_EXPIRED, Long.toString(Restores.SECRETS_KEPT.toDays())))
+                    .build());
+        }
     }
 
     /** A PVC or volume differs from the plan by its binding. A PVC that existed before stays, unless it waits for data that will not come. */
