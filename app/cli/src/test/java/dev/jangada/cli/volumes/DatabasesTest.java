@@ -189,7 +189,7 @@ final class DatabasesTest {
         JsonNode status = status();
         assertThat(status.at("/protection/volumes/state").asText()).isEqualTo("failing");
         assertThat(status.path("findings").toString()).contains("databases-not-paused", "setup --protect-databases");
-        assertThat(trial.restore("--namespace-mapping=bank=control"))
+        assertThat(trial.restore("--namespace-mapping=bank=control", "--force"))
                 .containsIgnoringWhitespaces("is not protected", "The last consistent copy is from");
         var wrong = new ArrayList<Bank>();
         for (Bank bank : ALL) {

@@ -1,6 +1,7 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
@@ -31,18 +32,17 @@ public final class ReplaceVolumes {
                     .flatMap(failures -> failures.check(from, request.selection()::wantsNamespace, request.isForced()))
                     .ifPresent(cluster.notices()::warn);
             ObjectSource objects = request.isNewCluster() ? backup : live;
-            var planner = new ReplacementPlanner(
-                    objects,
-                    live,
-                    cluster.restores().key(),
-                    new SourceData(cluster, volumes, objects, live, Optional.empty()),
-                    request);
+            var data = new SourceData(cluster, volumes, objects, live, Optional.empty());
+            var planner =
+                    new ReplacementPlanner(objects, live, cluster.restores().key(), data, request);
             return opened.handOver(PlannedRestore.ofItself(
-                    cluster.restores(),
-                    cluster.restores().create(),
-                    objects,
-                    live,
-                    folder -> planner.plan(folder, backup.provenance().source())));
+                    cluster.restores(), cluster.restores().create(), objects, live, folder -> {
+                        Plan plan = planner.plan(folder, backup.provenance().source());
+                        if (!request.isForced()) {
+                            data.requireNoneBad(plan);
+                        }
+                        return plan;
+                    }));
         }
     }
 }

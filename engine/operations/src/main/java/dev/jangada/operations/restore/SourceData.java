@@ -2,6 +2,7 @@ package dev.jangada.operations.restore;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
@@ -15,7 +16,9 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.SourceMessage;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.exec.RestoreHooks;
@@ -27,6 +30,7 @@ import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +53,9 @@ final class SourceData implements VolumeBackups {
     private final ObjectSource objects;
     private final ObjectSource target;
     private final Optional<RestoreOptions> options;
+
+    /** The volumes with bad data, for each namespace that was asked about. */
+    private final Map<String, Set<VolumeName>> bad = new HashMap<>();
 
     /**
      * The data of one restore.
@@ -96,6 +103,39 @@ final class SourceData implements VolumeBackups {
         return backup(pvc)
                 .filter(VolumeBackup::hasFiles)
                 .map(backup -> NodeVolumes.describe(backup.id(), backup.summary()));
+    }
+
+    @Override
+    public synchronized boolean isBad(ObjectKey pvc) {
+        return bad.computeIfAbsent(
+                        pvc.namespace(),
+                        namespace -> volumes.flaws(stored.values().stream()
+                                        .filter(backup ->
+                                                backup.name().namespace().equals(namespace))
+                                        .toList())
+                                .keySet())
+                .contains(new VolumeName(pvc.namespace(), pvc.name()));
+    }
+
+    /**
+     * Checks a plan that cannot keep workloads stopped.
+     *
+     * @throws Problem if it writes data that is known to be bad
+     */
+    void requireNoneBad(Plan plan) {
+        var written = new ArrayList<VolumeBackup>();
+        plan.entries((entry, _) ->
+                backup(entry.source()).filter(_ -> entry.writesData()).ifPresent(written::add));
+        Map<VolumeName, List<Problem>> flaws = volumes.flaws(written);
+        if (!flaws.isEmpty()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    SourceMessage.BAD_DATA_REFUSED,
+                    MissingVolumes.some(
+                            flaws.keySet().stream().map(VolumeName::toString).toList()),
+                    flaws.values().iterator().next().getFirst(),
+                    "--force");
+        }
     }
 
     private Optional<VolumeBackup> backup(ObjectKey pvc) {

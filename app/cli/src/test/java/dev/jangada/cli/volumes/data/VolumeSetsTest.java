@@ -246,6 +246,47 @@ class VolumeSetsTest {
     }
 
     @Test
+    void noWorkloadStartsOnANewVolumeWithBadData(@TempDir Path folder) throws IOException {
+        cluster.apply(BackupFixture.json("""
+            {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"disks"},"provisioner":"disks.example.org"}"""));
+        var source = new FakeSource("live:cais").add(NAMESPACE);
+        for (String name : List.of("sqlite", "photos")) {
+            source.add(PVC.formatted(name).replace("\"spec\":{", "\"spec\":{\"storageClassName\":\"disks\","));
+            source.add(WORKLOAD.formatted("Deployment", name, "other", "", name)
+                    .replace("\"replicas\":0", "\"replicas\":1"));
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                source,
+                List.of("shop/sqlite", "shop/photos"),
+                List.of(),
+                List.of());
+        String restore = "restore --from=backup:latest -n shop --dry-run";
+
+        assertThat(own.fixture().run(restore.split(" ")).out())
+                .containsIgnoringWhitespaces("is known to be bad", "shop/sqlite is not protected");
+        assertThat(heldStopped(own, restore)).singleElement().asString().contains("Deployment", "sqlite");
+        assertThat(heldStopped(own, restore + " --force")).isEmpty();
+
+        CliResult rebuilt =
+                own.fixture().run("volumes restore --new-cluster --from=backup:latest --dry-run".split(" "));
+        assertThat(rebuilt.code()).as(rebuilt.out()).isEqualTo(5);
+        assertThat(rebuilt.err()).containsIgnoringWhitespaces("shop/sqlite is known to be bad", "--force");
+    }
+
+    private static List<String> heldStopped(StoredVolumes own, String restore) {
+        return BackupFixture.json(
+                        own.fixture().run((restore + " -ojson").split(" ")).out())
+                .findParents("action")
+                .stream()
+                .map(Object::toString)
+                .filter(entry -> entry.contains("held-stopped"))
+                .toList();
+    }
+
+    @Test
     void aMissingPackIsFoundBeforeAnythingIsChanged(@TempDir Path folder) throws IOException {
         var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         own.fixture().init();

@@ -10,6 +10,11 @@ public interface VolumeBackups {
     /** The files of a PVC, by its key in the source; empty if they were not backed up. */
     Optional<StoredData> find(ObjectKey pvc);
 
+    /** Whether the files of a PVC, by its key in the source, are known to be unfit to start a workload on. The notes say why. */
+    default boolean isBad(ObjectKey pvc) {
+        return false;
+    }
+
     /** What the user must know about the planned entries that have {@link PlanEntry#data()}, and about other data of the source. */
     List<Reason> notes(List<PlanEntry> entries);
 

@@ -502,7 +502,16 @@ final class DataRules {
     }
 
     /** Adds the warning about a PVC to its entry. That the data is gone says more than that the new volume is empty. */
-    PlanEntry withWarning(KubeObject source, PlanEntry entry) {
+    PlanEntry withWarning(KubeObject source, PlanEntry draft) {
+        PlanEntry entry = draft.writesData()
+                        && backups.filter(stored -> stored.isBad(source.key())).isPresent()
+                ? draft.toBuilder()
+                        .consequences(Stream.concat(
+                                        draft.consequences().stream(),
+                                        warning(ConsequenceType.VOLUME_DATA_BAD, draft.target(), "").stream())
+                                .toList())
+                        .build()
+                : draft;
         return ofClaim(source)
                 .warning()
                 .map(warning -> entry.toBuilder()
