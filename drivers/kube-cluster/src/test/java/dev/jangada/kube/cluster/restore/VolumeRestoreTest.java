@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.model.Glob;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.fault.Fault;
 import dev.jangada.lab.fault.FaultProxy;
@@ -50,6 +53,19 @@ class VolumeRestoreTest extends VolumeTarget {
                     .isEmpty();
             until(() -> !api.answers(VOLUMES + "pv-plain"), "the volume's object is gone");
         }
+    }
+
+    @Test
+    void aVolumeOfAnUnknownClusterKeepsRetain() {
+        FakeSource source = pair("unknown");
+
+        Plan plan = restoring.plan(source, cluster, RestoreTarget.in("unknown"));
+
+        assertThat(restoring.apply(plan, source, cluster.kubeconfig()).failures())
+                .isEmpty();
+        bound("unknown", "data");
+        assertThat(VolumeBodies.isRetained(KubeObject.of(volume("pv-unknown")))).isTrue();
+        assertThat(Restoring.entries(plan)).anyMatch(entry -> entry.has(ConsequenceType.SHARED_VOLUME));
     }
 
     @Test

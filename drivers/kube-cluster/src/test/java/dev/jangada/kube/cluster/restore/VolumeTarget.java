@@ -54,6 +54,11 @@ abstract class VolumeTarget extends OwnTarget {
         until(() -> claim(namespace, name).at("/status/phase").asText().equals("Bound"), name + " is bound");
     }
 
+    /** The user vouches that no other cluster has the storage, so volumes get their own reclaim policy. */
+    static RestoreOptions in(String... names) {
+        return RestoreTarget.in(names).and(RestoreFlag.FORCE);
+    }
+
     static FakeSource pair(String namespace) {
         return FakeSource.of(
                 Made.namespace(namespace),

@@ -39,24 +39,30 @@ final class SharedStorage {
                 || !(isVolume || source.groupKind().equals(VolumeSnapshots.CONTENT))) {
             return Optional.empty();
         }
-        boolean mayBeShared = origin == Origin.OTHER_CLUSTER
-                || (origin == Origin.UNKNOWN
-                        && FormerVolume.isProvisioned(source.tree())
-                        && !inventory.hasVolume(source.name()));
-        return (mayBeShared || (isVolume && inventory.isRetained(source.name()))) && !VolumeBodies.isRetained(source)
+        return (mayBeShared(source) || (isVolume && inventory.isRetained(source.name())))
+                        && !VolumeBodies.isRetained(source)
                 ? Optional.of(new Consequence(ConsequenceType.VOLUME_RETAINED, source.key(), ""))
                 : Optional.empty();
     }
 
+    /** If the source does not say which cluster it is from, as with Velero, a provisioned volume that the target lacks may be another's. */
+    private boolean mayBeShared(KubeObject volume) {
+        return origin == Origin.OTHER_CLUSTER
+                || (origin == Origin.UNKNOWN
+                        && options.holdsBack()
+                        && FormerVolume.isProvisioned(volume.tree())
+                        && !inventory.hasVolume(volume.name()));
+    }
+
     /** Present if an object is a PVC that is bound to the storage that it has in the source cluster. Each cluster has its own nodes. */
     Optional<Consequence> ofClaim(KubeObject desired) {
-        if (origin != Origin.OTHER_CLUSTER || !desired.groupKind().equals(RestoredKinds.PVC)) {
+        if (origin == Origin.SAME_CLUSTER || !desired.groupKind().equals(RestoredKinds.PVC)) {
             return Optional.empty();
         }
         String name = desired.tree().at("/spec/volumeName").asText("");
         Optional<KubeObject> original =
                 name.isEmpty() ? Optional.empty() : objects.get(new ObjectKey(RestoredKinds.PV, "", name));
-        return original.flatMap(volume -> {
+        return original.filter(this::mayBeShared).flatMap(volume -> {
             JsonNode spec = data.inTarget(volume).path("spec");
             Optional<StorageLocation> location = StorageLocation.of(spec);
             boolean isShared = location.equals(StorageLocation.of(volume.tree().path("spec")))
