@@ -343,7 +343,7 @@ record RestoreRun(
         if (result.stopped().isPresent()) {
             int code = FailureReport.print(
                     terminal, result.stopped().get(), jangada.globals().verbose());
-            if (result.report().began().isPresent()) {
+            if (result.report().began().isPresent() && !result.report().complete()) {
                 terminal.note(RestoreCommandMessage.RESTORE_STOPPED, resume);
             }
             printAuditRecord(result, true);

@@ -544,7 +544,12 @@ final class DatabasesTest {
         assertThat(psql("carts-copy", state)).isEqualTo(before);
         trial.succeeds(undo);
         assertThat(psql("carts-copy", state)).isEqualTo(later).startsWith("7|");
-        List.of("carts", "carts-copy").forEach(lab::deleteNamespace);
+
+        String report =
+                new VolumeTrial(lab, "carts", backups).restore("--namespace-mapping=carts=carts-later", "--stopped");
+        trial.succeeds("restore", "start", report.replaceFirst("(?s).*restore start (\\S+).*", "$1"), "--yes");
+        assertThat(psql("carts-later", state)).isEqualTo(before);
+        List.of("carts", "carts-copy", "carts-later").forEach(lab::deleteNamespace);
     }
 
     private String psql(String namespace, String statements) {

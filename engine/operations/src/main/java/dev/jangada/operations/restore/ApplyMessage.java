@@ -8,6 +8,7 @@ import dev.jangada.problem.Message;
 public enum ApplyMessage implements Message {
     RESTORE_NOT_SAVED,
     HELD_BACK_UNREADABLE,
+    STARTED_WITHOUT_ROWS,
     NOT_APPLIED,
     NO_HOSTS_FOR_DATA,
     NO_NODE_WITH_HOST,

@@ -271,6 +271,7 @@ public final class ApplyRestore {
         try {
             report = restore.apply(
                     cluster.tool(), resume, volumeTimeout, listener, access, () -> encryption(repository, resume));
+            StartedDatabases.load(cluster, restore);
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;

@@ -8,8 +8,10 @@ import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
@@ -49,7 +51,7 @@ public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalo
             try {
                 new NeededDumps(store, catalog)
                         .ofUnloggedTables(NodeVolumes.require(catalog, files))
-                        .filter(dump -> !VolumeUsers.of(cluster, pvc).running().isEmpty() && loaded.add(dump))
+                        .filter(dump -> willRun(pvc) && loaded.add(dump))
                         .ifPresent(dump -> load(LoadableDump.of(store, dump).orElseThrow(), pvc));
             } catch (Problem problem) {
                 if (Interruption.caused(problem)) {
@@ -59,6 +61,22 @@ public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalo
             }
         });
         return failures;
+    }
+
+    /** An operator creates its Pods later. */
+    private boolean willRun(ObjectKey pvc) {
+        VolumeUsers users = VolumeUsers.of(cluster, pvc);
+        return !users.running().isEmpty()
+                || (users.workloads().isEmpty() && owner(cluster, pvc).isPresent());
+    }
+
+    /** The controller of a PVC, such as the custom resource of an operator. */
+    public static Optional<ObjectKey> owner(ObjectSource cluster, ObjectKey pvc) {
+        return cluster.kinds().all().stream()
+                .filter(kind -> kind.groupKind().equals(pvc.groupKind()))
+                .findFirst()
+                .flatMap(kind -> cluster.get(kind, pvc.namespace(), pvc.name()))
+                .flatMap(PodTemplates::controller);
     }
 
     private void load(LoadableDump dump, ObjectKey pvc) {

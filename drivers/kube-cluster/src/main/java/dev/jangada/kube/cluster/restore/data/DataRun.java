@@ -220,11 +220,13 @@ public final class DataRun {
 
     /** Loads the dumps and runs the post-restore hooks of the PVCs that have their whole data now, unless an earlier run has done so. */
     public void runHooks(Plan plan) {
-        finish(
-                plan,
-                DataStep.DUMPS_LOADED,
-                RestoreMessage.DATA_DUMP_FAILED,
-                (_, pvcs) -> access.orElseThrow().loadDumps(pvcs));
+        if (!plan.header().options().stopsWorkloads()) {
+            finish(
+                    plan,
+                    DataStep.DUMPS_LOADED,
+                    RestoreMessage.DATA_DUMP_FAILED,
+                    (_, pvcs) -> access.orElseThrow().loadDumps(pvcs));
+        }
         finish(
                 plan,
                 DataStep.HOOKS_RUN,
@@ -233,6 +235,17 @@ public final class DataRun {
                         .runHooks(
                                 namespace,
                                 pvcs.keySet().stream().map(ObjectKey::name).collect(Collectors.toSet())));
+    }
+
+    /** Whether a restore has given the PVC of an entry all files of its backup. */
+    public static boolean hasWholeData(PlanEntry entry, int number, RestoreProgress progress) {
+        return entry.writesData()
+                && entry.data().orElseThrow().files().isPresent()
+                && entry.data().orElseThrow().paths().isEmpty()
+                && !entry.has(PlannedData.Use.RESERVE)
+                && !entry.has(PlannedData.Use.PREPARE)
+                && progress.isDone(number)
+                && progress.dataStep(number, DataStep.KEPT).isEmpty();
     }
 
     /** @param work gets a namespace and the files of its PVCs, and returns its failures */
@@ -244,13 +257,8 @@ public final class DataRun {
         RestoreProgress progress = journal.progress();
         var byNamespace = new TreeMap<String, TreeMap<Integer, PlanEntry>>();
         plan.entries((entry, number) -> {
-            if (entry.writesData()
-                    && entry.data().orElseThrow().files().isPresent()
-                    && entry.data().orElseThrow().paths().isEmpty()
-                    && !entry.has(PlannedData.Use.RESERVE)
-                    && !entry.has(PlannedData.Use.PREPARE)
-                    && progress.isDone(number)
-                    && Stream.of(DataStep.KEPT, DataStep.HOOKS_RUN, step)
+            if (hasWholeData(entry, number, progress)
+                    && Stream.of(DataStep.HOOKS_RUN, step)
                             .allMatch(each -> progress.dataStep(number, each).isEmpty())) {
                 byNamespace
                         .computeIfAbsent(entry.namespace(), _ -> new TreeMap<>())

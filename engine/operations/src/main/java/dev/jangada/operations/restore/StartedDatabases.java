@@ -1,0 +1,94 @@
+package dev.jangada.operations.restore;
+
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.kube.cluster.restore.Plan;
+import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoreProgress;
+import dev.jangada.kube.cluster.restore.StoredData;
+import dev.jangada.kube.cluster.restore.data.DataRun;
+import dev.jangada.kube.cluster.restore.data.VolumeUsers;
+import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.Cluster;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.restore.UnloggedTables;
+import dev.jangada.volumes.store.VolumeStore;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Loads the unlogged tables of servers that were restored stopped, when {@code restore start} has started them. */
+final class StartedDatabases {
+
+    private StartedDatabases() {}
+
+    /**
+     * Does nothing unless the plan is a start that needs it.
+     *
+     * @throws Problem if a dump is not loaded
+     */
+    static void load(Cluster cluster, PlannedRestore start) {
+        start.plan().header().notes().stream()
+                .filter(note -> note.message() == RestoreMessage.STARTS
+                        && start.restores().has(note.arguments().getFirst()))
+                .forEach(note -> load(
+                        cluster, start, start.restores().open(note.arguments().getFirst())));
+    }
+
+    private static void load(Cluster cluster, PlannedRestore start, RestoreFolder done) {
+        Plan plan = Plan.open(done.plan());
+        List<String> commands = plan.header().notes().stream()
+                .filter(note -> note.message() == RestoreMessage.DATA_UNLOGGED_TABLES)
+                .map(note -> note.arguments().getLast())
+                .toList();
+        if (commands.isEmpty()) {
+            return;
+        }
+        var started = new HashSet<ObjectKey>();
+        start.plan().entries((entry, _) -> started.add(entry.target()));
+        RestoreProgress progress = RestoreProgress.of(done.journal());
+        var restored = new HashMap<ObjectKey, StoredData>();
+        plan.entries((entry, number) -> {
+            if (DataRun.hasWholeData(entry, number, progress)
+                    && users(start.target(), entry.target()).anyMatch(started::contains)) {
+                restored.put(
+                        entry.target(), entry.data().flatMap(PlannedData::files).orElseThrow());
+            }
+        });
+        if (restored.isEmpty()) {
+            return;
+        }
+        List<LocalizedMessage> failures;
+        try (Repository repository = cluster.repository().open()) {
+            var store = new VolumeStore(repository);
+            failures = new UnloggedTables(start.liveTarget(), store, store.catalog(Optional.empty())).load(restored);
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
+            }
+            failures = List.of(problem.localized());
+        }
+        if (!failures.isEmpty()) {
+            throw new Problem(
+                    ExitCode.INCOMPLETE,
+                    ApplyMessage.STARTED_WITHOUT_ROWS,
+                    failures.getFirst(),
+                    String.join("\n", commands));
+        }
+    }
+
+    /** The workloads that mount a PVC, its Pods, and the custom resource that owns it. */
+    private static Stream<ObjectKey> users(ObjectSource cluster, ObjectKey pvc) {
+        return Stream.concat(
+                VolumeUsers.of(cluster, pvc).running().stream().map(KubeObject::key),
+                UnloggedTables.owner(cluster, pvc).stream());
+    }
+}
