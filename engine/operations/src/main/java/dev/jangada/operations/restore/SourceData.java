@@ -8,6 +8,7 @@ import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.kube.cluster.restore.VolumeBackups;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
@@ -107,14 +108,29 @@ final class SourceData implements VolumeBackups {
 
     @Override
     public synchronized boolean isBad(ObjectKey pvc) {
+        var name = new VolumeName(pvc.namespace(), pvc.name());
+        if (survives(name)) {
+            return !volumes.flaws(backup(pvc).stream().toList()).isEmpty();
+        }
+        // A lost replica joins those that have survived, so it need not fit their backups.
         return bad.computeIfAbsent(
                         pvc.namespace(),
                         namespace -> volumes.flaws(stored.values().stream()
                                         .filter(backup ->
-                                                backup.name().namespace().equals(namespace))
+                                                backup.name().namespace().equals(namespace) && !survives(backup.name()))
                                         .toList())
                                 .keySet())
-                .contains(new VolumeName(pvc.namespace(), pvc.name()));
+                .contains(name);
+    }
+
+    /** Whether the target has a PVC, other than as a copy that is refreshed. */
+    private boolean survives(VolumeName pvc) {
+        return options.filter(chosen -> chosen.namespaceMapping().containsKey(pvc.namespace()))
+                        .isEmpty()
+                && target.kinds().all().stream()
+                        .filter(kind -> kind.groupKind().equals(RestoredKinds.PVC))
+                        .anyMatch(kind ->
+                                target.get(kind, pvc.namespace(), pvc.name()).isPresent());
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,8 @@ class VolumeSetsTest {
     private static final String PV = """
                 {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},
                  "spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1Gi"},"hostPath":{"path":"/data/%<s"}}}""";
+    private static final String STORAGE_CLASS = """
+            {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"disks"},"provisioner":"disks.example.org"}""";
     private static final String PVC = """
         {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"},
          "spec":{"volumeName":"%<s","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
@@ -243,12 +246,37 @@ class VolumeSetsTest {
                     .contains("bank/galera-0")
                     .doesNotContain("bootstrap");
         }
+
+        assertThat(heldAmong(own, 50, "galera-0", "galera-lost"))
+                .as("it joins the survivor")
+                .isEmpty();
+        assertThat(heldAmong(own, 40, "galera-lost", "galera-gone")).hasSize(2);
+    }
+
+    /** Backs up Deployments with their PVCs, and returns those that a restore would keep stopped. */
+    private List<String> heldAmong(StoredVolumes own, int minutesAgo, String... pvcs) {
+        cluster.apply(BackupFixture.json(STORAGE_CLASS));
+        var source = new FakeSource("live:cais").add(NAMESPACE.replace("shop", "bank"));
+        for (String name : pvcs) {
+            source.add(PVC.formatted(name)
+                    .replace("shop", "bank")
+                    .replace("\"spec\":{", "\"spec\":{\"storageClassName\":\"disks\","));
+            source.add(WORKLOAD.formatted("Deployment", name, "other", "", name)
+                    .replace("shop", "bank")
+                    .replace("\"replicas\":0", "\"replicas\":1"));
+        }
+        String id = own.backUp(
+                Instant.now().minus(Duration.ofMinutes(minutesAgo)),
+                source,
+                Stream.of(pvcs).map("bank/"::concat).toList(),
+                List.of(),
+                List.of());
+        return heldStopped(own, "restore -n bank --dry-run --from=backup:" + id);
     }
 
     @Test
     void noWorkloadStartsOnANewVolumeWithBadData(@TempDir Path folder) throws IOException {
-        cluster.apply(BackupFixture.json("""
-            {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"disks"},"provisioner":"disks.example.org"}"""));
+        cluster.apply(BackupFixture.json(STORAGE_CLASS));
         var source = new FakeSource("live:cais").add(NAMESPACE);
         for (String name : List.of("sqlite", "photos")) {
             source.add(PVC.formatted(name).replace("\"spec\":{", "\"spec\":{\"storageClassName\":\"disks\","));
