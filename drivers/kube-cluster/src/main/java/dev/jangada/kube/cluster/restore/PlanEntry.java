@@ -7,6 +7,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.compare.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a plan does with one object.
@@ -180,6 +181,16 @@ public record PlanEntry(
                     consequences,
                     data);
         }
+    }
+
+    /** This entry with more consequences. */
+    public PlanEntry with(List<Consequence> more) {
+        return more.isEmpty()
+                ? this
+                : toBuilder()
+                        .consequences(Stream.concat(consequences.stream(), more.stream())
+                                .toList())
+                        .build();
     }
 
     /** The object's key in the target. */

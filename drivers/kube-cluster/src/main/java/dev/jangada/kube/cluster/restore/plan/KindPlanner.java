@@ -2,7 +2,6 @@ package dev.jangada.kube.cluster.restore.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlanEntry.Live;
@@ -18,7 +17,6 @@ import dev.jangada.kube.cluster.restore.apply.OwnerUids;
 import dev.jangada.kube.cluster.restore.apply.TerminationWait;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
-import dev.jangada.kube.cluster.restore.consequence.Handling;
 import dev.jangada.kube.cluster.restore.plan.ExistingObjectRules.Decision;
 import dev.jangada.kube.cluster.restore.plan.LiveIndex.Found;
 import dev.jangada.kube.cluster.restore.source.CopiedServices;
@@ -38,11 +36,8 @@ import dev.jangada.kube.model.sanitize.OwnerReferences.Owner;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.kube.model.sanitize.VolumeSnapshots;
 import dev.jangada.kube.model.transform.NamespaceMapping;
-import dev.jangada.kube.model.transform.WorkloadSuspension;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the objects of one kind. For one thread. */
@@ -60,11 +55,8 @@ final class KindPlanner {
     private final VolumeRules volumes;
     private final ExistingObjectRules existing;
     private final HelmRules helm;
+    private final ObjectPreparation prepared;
     private @Nullable CustomDefaults customDefaults;
-    /** How the object that is being planned is changed on its way. */
-    private List<Consequence> adjustments = List.of();
-    /** What is known to be dangerous about that object, whatever is done with it. */
-    private List<Consequence> dangers = List.of();
 
     /**
      * A planner of one kind.
@@ -93,11 +85,12 @@ final class KindPlanner {
         this.volumes = new VolumeRules(context);
         this.existing = new ExistingObjectRules(context, kind, volumes);
         this.helm = new HelmRules(context, kind);
+        this.prepared = new ObjectPreparation(context, kind);
     }
 
     void plan(KubeObject source) {
         context.holdBack().onSource(source);
-        switch (desiredState(source)) {
+        switch (prepared.desiredState(source)) {
             case DesiredState.LeftOut(Sanitizer.Reason reason) -> {
                 // It exists in the source, so it is not pruned.
                 boolean missing = live.take(namespace(source), source.name()).isEmpty();
@@ -119,54 +112,10 @@ final class KindPlanner {
             case DesiredState.Ready(KubeObject desired) -> {
                 KubeObject planned = CopiedServices.withOwnNodePorts(
                         context.target(), source.key(), context.data().withPlannedVolume(source, desired));
-                plan(source, stoppedIfUnsafe(source, planned));
+                plan(source, prepared.stoppedIfUnsafe(source, planned));
                 context.findings().checkManagedFields(source);
             }
         }
-    }
-
-    private DesiredState.Result desiredState(KubeObject source) {
-        Optional<List<Consequence>> omissions = context.helmCopies().omissions(source);
-        adjustments = Stream.concat(
-                        omissions.orElse(List.of()).stream(),
-                        Stream.of(
-                                        DefaultClasses.keptDefault(context, kind, source),
-                                        context.storage().retained(source),
-                                        untracked(source))
-                                .flatMap(Optional::stream))
-                .toList();
-        DesiredState.Result result = context.desiredState().of(source, kind, adjustments);
-        return omissions.isEmpty() && result instanceof DesiredState.Ready
-                ? new DesiredState.Impossible(Reason.of(RestoreMessage.HELM_RECORD_UNREADABLE))
-                : result;
-    }
-
-    /** Present if Argo CD or Flux would take an object in a mapped namespace, or that namespace, for the original. */
-    private Optional<Consequence> untracked(KubeObject source) {
-        boolean isNamespace = kind.groupKind().equals(RestoredKinds.NAMESPACE);
-        String mapped = context.options().namespaceMapping().get(isNamespace ? source.name() : source.namespace());
-        if (mapped == null) {
-            return Optional.empty();
-        }
-        var copy = new ObjectKey(kind.groupKind(), namespace(source), isNamespace ? mapped : source.name());
-        return Optional.of(String.join(", ", context.consequences().trackingKeys(source)))
-                .filter(keys -> !keys.isEmpty())
-                .map(keys -> new Consequence(ConsequenceType.COPY_UNTRACKED, copy, keys));
-    }
-
-    /** Finds the {@link #dangers} of an object, and stops it if it is a workload that is held back. */
-    private KubeObject stoppedIfUnsafe(KubeObject source, KubeObject desired) {
-        var found = new ArrayList<>(context.shared().of(source, desired));
-        context.storage().ofClaim(desired).ifPresent(found::add);
-        Optional<Consequence> stop = context.holdBack().stop(kind, desired, found);
-        stop.ifPresent(found::add);
-        dangers = found;
-        if (stop.isEmpty()) {
-            return desired;
-        }
-        ObjectNode tree = desired.tree();
-        WorkloadSuspension.stopAll().apply(source.key(), tree);
-        return KubeObject.of(tree);
     }
 
     /** The object's namespace in the target. A manifest may name one for a cluster-scoped kind. */
@@ -418,12 +367,17 @@ final class KindPlanner {
                     .build());
             return;
         }
-        List<Consequence> known =
-                context.data().withWarning(source, with(draft, dangers)).consequences();
+        List<Consequence> known = context.data()
+                .withWarning(source, draft.with(prepared.dangers()))
+                .consequences();
         Optional<PlanEntry> heldBack = context.holdBack().instead(draft, source, desired, known);
         if (heldBack.isPresent()) {
             onMissing(desired.key());
-            finish(to, heldBack.get().action() == Action.SKIP ? with(heldBack.get(), adjustments) : heldBack.get());
+            finish(
+                    to,
+                    heldBack.get().action() == Action.SKIP
+                            ? heldBack.get().with(prepared.adjustments())
+                            : heldBack.get());
             return;
         }
         context.data().onPlanned(draft);
@@ -463,7 +417,8 @@ final class KindPlanner {
                     HelmRevision.of(desired)
                             .filter(_ -> draft.action() == Action.SAME)
                             .map(revision -> rollBack(draft, revision))
-                            .orElseGet(() -> context.data().withWarning(source, with(draft, whyStopped(draft)))));
+                            .orElseGet(
+                                    () -> context.data().withWarning(source, draft.with(prepared.whyStopped(draft)))));
             return;
         }
         if (missingOwner) {
@@ -480,42 +435,22 @@ final class KindPlanner {
         builder.ownersLater(ownersLater)
                 .grant(context.grants().of(desired, source.key(), draft.live().isPresent()));
         PlanEntry analyzed = context.consequences().analyze(builder.build(), current, tree, Optional.of(source));
-        PlanEntry entry = with(context.data().withWarning(source, withDangers(analyzed)), adjustments);
+        PlanEntry entry = context.data()
+                .withWarning(source, prepared.withDangers(analyzed))
+                .with(prepared.adjustments());
         finish(
                 to,
                 HelmRevision.of(desired)
                         .map(revision -> rollBack(entry, revision))
                         .or(() -> context.helm()
                                 .of(source, entry.target())
-                                .map(consequence -> with(entry, List.of(consequence))))
+                                .map(consequence -> entry.with(List.of(consequence))))
                         .orElse(entry));
     }
 
     private void finish(PlanWriter.Block to, PlanEntry entry) {
         context.unmet().add(entry);
         to.add(entry);
-    }
-
-    /** What a repeated restore says about an object that it does not write, because workloads may stay stopped for it. */
-    private List<Consequence> whyStopped(PlanEntry entry) {
-        return dangers.stream()
-                .filter(danger -> danger.type() == ConsequenceType.HELD_STOPPED
-                        || (danger.type().handling() == Handling.STOP
-                                && context.options().holdsBack()
-                                && HoldBackRules.getsContent(entry)))
-                .toList();
-    }
-
-    /** A plain start does not start a workload that is held back, so its entry must not say so. */
-    private PlanEntry withDangers(PlanEntry analyzed) {
-        PlanEntry entry = with(analyzed, dangers);
-        return entry.isHeldBack()
-                ? entry.toBuilder()
-                        .consequences(entry.consequences().stream()
-                                .filter(consequence -> consequence.type() != ConsequenceType.STOPPED)
-                                .toList())
-                        .build()
-                : entry;
     }
 
     /** Plans to overwrite the volume of a copied PVC that needs no other change, if the options ask for that. */
@@ -529,16 +464,6 @@ final class KindPlanner {
         entry.ifPresent(context.data()::onPlanned);
         entry.ifPresent(to::add);
         return entry.isPresent();
-    }
-
-    private static PlanEntry with(PlanEntry entry, List<Consequence> more) {
-        if (more.isEmpty()) {
-            return entry;
-        }
-        return entry.toBuilder()
-                .consequences(Stream.concat(entry.consequences().stream(), more.stream())
-                        .toList())
-                .build();
     }
 
     /** Plans to delete the records that compete with a restored revision of a Helm release. */
@@ -556,6 +481,6 @@ final class KindPlanner {
                     .get(kind, entry.namespace(), competitor.key().name())
                     .ifPresent(record -> delete(record, Optional.of(reason)));
         }
-        return with(entry, List.of(new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), "")));
+        return entry.with(List.of(new Consequence(ConsequenceType.HELM_ROLLED_BACK, entry.target(), "")));
     }
 }
