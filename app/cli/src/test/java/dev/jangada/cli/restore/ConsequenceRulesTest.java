@@ -304,6 +304,34 @@ class ConsequenceRulesTest {
                         REPLACE,
                         "config-in-use settings"),
                 rule(
+                        "an autoscaler that would start a copy which is held back",
+                        all(
+                                object(
+                                        "apps/v1",
+                                        "Deployment",
+                                        "web",
+                                        "",
+                                        "spec: {template: {spec: {containers: [{name: c, env: [{name: NAMESPACE, value: shop}]}]}}}"),
+                                object(
+                                        "autoscaling/v2",
+                                        "HorizontalPodAutoscaler",
+                                        "zero",
+                                        "",
+                                        "spec: {minReplicas: 0, maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web}}"),
+                                object(
+                                        "autoscaling/v2",
+                                        "HorizontalPodAutoscaler",
+                                        "one",
+                                        "",
+                                        "spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web}}")),
+                        all(
+                                object("apps/v1", "Deployment", "other", "", "spec: {}"),
+                                object("autoscaling/v2", "HorizontalPodAutoscaler", "other", "", "spec: {}")),
+                        "--namespace-mapping shop=copy",
+                        "copy-names-original web spec.template.spec.containers[c].env[NAMESPACE].value",
+                        "held-stopped web",
+                        "held-stopped zero Deployment.apps copy/web"),
+                rule(
                         "a token",
                         object(
                                 "v1",

@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.restore.analysis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
@@ -8,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the ConfigMaps, Secrets and PVCs that a Pod, a workload or a custom resource names, even as optional. */
+/** Finds the ConfigMaps, Secrets and PVCs that a Pod, a workload or a custom resource names, and the workload that it scales. */
 public final class UsedObjects {
     private UsedObjects() {}
 
@@ -27,6 +28,11 @@ public final class UsedObjects {
             }
         }
         spec.findValuesAsText("claimName").forEach(name -> uses.add(new ObjectKey(RestoredKinds.PVC, namespace, name)));
+        // KEDA, and an autoscaler with minReplicas 0, would start a workload that is stopped.
+        if (spec.path("scaleTargetRef") instanceof ObjectNode scaled) {
+            var kind = new GroupKind("apps", scaled.path("kind").asText(Kinds.DEPLOYMENT.kind()));
+            uses.add(new ObjectKey(kind, namespace, scaled.path("name").asText()));
+        }
         return uses;
     }
 }

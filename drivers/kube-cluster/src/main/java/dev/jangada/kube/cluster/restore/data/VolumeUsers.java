@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
@@ -175,7 +176,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     private static boolean isActive(GroupKind kind, JsonNode workload) {
-        if (kind.kind().equals("DaemonSet")) {
+        if (kind.kind().equals("DaemonSet") || kind.equals(RestoredKinds.HPA)) {
             return !WorkloadSuspension.isStopped(kind, workload);
         }
         return workload.at("/spec/replicas").asInt(1) > 0

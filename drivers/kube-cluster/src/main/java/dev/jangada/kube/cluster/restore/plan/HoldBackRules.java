@@ -1,6 +1,7 @@
 package dev.jangada.kube.cluster.restore.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.PlanEntry;
@@ -69,12 +70,19 @@ final class HoldBackRules {
             return Optional.empty();
         }
         return cause(desired, dangers)
-                .filter(_ -> VolumeUsers.isActive(desired) || isStopped(desired))
+                .filter(_ -> isStopped(stopped(desired)))
                 .filter(_ -> target.get(kind, desired.namespace(), desired.name())
                         .filter(live -> VolumeUsers.isActive(live)
                                 || (options.existing() == ExistingPolicy.SKIP && !isStopped(live)))
                         .isEmpty())
                 .map(cause -> marker(ConsequenceType.HELD_STOPPED, desired.key(), cause));
+    }
+
+    /** A workload as it is restored when it is held back. */
+    static KubeObject stopped(KubeObject workload) {
+        ObjectNode tree = workload.tree();
+        WorkloadSuspension.stopAll().apply(workload.key(), tree);
+        return KubeObject.of(tree);
     }
 
     private static boolean isStopped(KubeObject workload) {

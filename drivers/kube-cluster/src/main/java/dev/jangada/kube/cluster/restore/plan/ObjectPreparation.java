@@ -1,6 +1,5 @@
 package dev.jangada.kube.cluster.restore.plan;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
@@ -12,7 +11,6 @@ import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
-import dev.jangada.kube.model.transform.WorkloadSuspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,12 +75,7 @@ final class ObjectPreparation {
         Optional<Consequence> stop = context.holdBack().stop(kind, desired, found);
         stop.ifPresent(found::add);
         dangers = found;
-        if (stop.isEmpty()) {
-            return desired;
-        }
-        ObjectNode tree = desired.tree();
-        WorkloadSuspension.stopAll().apply(source.key(), tree);
-        return KubeObject.of(tree);
+        return stop.isEmpty() ? desired : HoldBackRules.stopped(desired);
     }
 
     /** What a repeated restore says about an object that it does not write, because workloads may stay stopped for it. */
