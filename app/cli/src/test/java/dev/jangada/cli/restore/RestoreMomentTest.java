@@ -124,6 +124,32 @@ class RestoreMomentTest {
         aFailedRestoreIsResumedWithItsOwnMoment(place, planned.path("source").asText());
     }
 
+    private static void aRemovedRestoreFreesItsSource(BackupFixture place, String moment, String refusing) {
+        String id = json(place.must(
+                        "restore",
+                        "plan",
+                        "--from",
+                        moment,
+                        "-n",
+                        NAMESPACE,
+                        "--existing",
+                        "replace",
+                        "--kubeconfig",
+                        refusing,
+                        "-o",
+                        "json"))
+                .path("id")
+                .asText();
+        assertThat(place.run("restore", "resume", id, "--yes", "--kubeconfig", refusing)
+                        .code())
+                .isEqualTo(3);
+        assertThat(place.must("backup", "list")).contains(id);
+
+        place.must("restore", "remove", id, "--force", "--yes");
+
+        assertThat(place.must("backup", "list")).doesNotContain(id);
+    }
+
     private void aFailedRestoreIsResumedWithItsOwnMoment(BackupFixture place, String moment) {
         try (FaultProxy proxy = FaultProxy.before(cluster)) {
             String kubeconfig = proxy.kubeconfig().toString();
@@ -147,6 +173,7 @@ class RestoreMomentTest {
             CliResult failed = place.run("restore", "resume", id, "--yes", "--kubeconfig", kubeconfig);
             assertThat(failed.code()).as(failed.out() + failed.err()).isEqualTo(3);
             assertThat(cluster.api().get(SETTINGS).at("/data/value").asText()).isEqualTo("mistake");
+            aRemovedRestoreFreesItsSource(place, moment, kubeconfig);
             proxy.heal();
             place.must("backup", "create");
             assertThat(place.must("backup", "list")).contains("the restore " + id + " can be continued");
