@@ -71,7 +71,21 @@ final class RestoredClusterAssertions {
         assertThat(policies(target)).isEqualTo(policies(source)).containsValue("Delete");
     }
 
-    private static Map<String, String> policies(ControlPlane cluster) {
+    /** Every restored volume has Retain, until an administrator gives it the policy that it had in the other cluster. */
+    static void setPoliciesBack(ControlPlane target, Map<String, String> original) {
+        assertThat(policies(target).values()).containsOnly("Retain");
+        setPolicies(target, original);
+    }
+
+    static void setPolicies(ControlPlane cluster, Map<String, String> policies) {
+        policies.forEach((volume, policy) -> {
+            ObjectNode patch = Json.object();
+            patch.putObject("spec").put("persistentVolumeReclaimPolicy", policy);
+            cluster.api().patch("/api/v1/persistentvolumes/" + volume, patch);
+        });
+    }
+
+    static Map<String, String> policies(ControlPlane cluster) {
         var policies = new TreeMap<String, String>();
         items(cluster, "/api/v1/persistentvolumes")
                 .forEach(volume -> policies.put(

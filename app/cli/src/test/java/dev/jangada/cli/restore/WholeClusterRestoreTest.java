@@ -86,8 +86,10 @@ class WholeClusterRestoreTest {
             fill(large, OBJECTS, all);
             try (ControlPlane target = emptyTarget(large);
                     FakeProvisioner disk = FakeProvisioner.start(target, WorkloadFixtures.DRIVER)) {
-                CliResult ran = jangada("restore", "--from", "dump:" + all, "--yes", kubeconfig(target));
+                Map<String, String> policies = RestoredClusterAssertions.policies(large);
+                CliResult ran = jangada("restore", "--from", "dump:" + all, "--yes", "--force", kubeconfig(target));
                 assertThat(ran.code()).as("%s\n%s", ran.out(), ran.err()).isZero();
+                RestoredClusterAssertions.setPoliciesBack(target, policies);
                 isWhole(large, target, disk, "dump:" + all, "live", kubeconfig(target));
             }
         }
@@ -98,8 +100,13 @@ class WholeClusterRestoreTest {
         try (ControlPlane target = emptyTarget(source);
                 FakeProvisioner disk = FakeProvisioner.start(target, WorkloadFixtures.DRIVER)) {
             String both = kubeconfig(TwoClusterKubeconfig.write(folder.resolve("both"), source, target));
-            CliResult ran = jangada("restore", "--from", "live:source", "--to", "live:target", "--yes", both);
+            Map<String, String> policies = RestoredClusterAssertions.policies(source);
+            CliResult ran =
+                    jangada("restore", "--from", "live:source", "--to", "live:target", "--yes", "--force", both);
             assertThat(ran.code()).as("%s\n%s", ran.out(), ran.err()).isZero();
+            assertThat(RestoredClusterAssertions.policies(source)).isNotEqualTo(policies);
+            RestoredClusterAssertions.setPolicies(source, policies);
+            RestoredClusterAssertions.setPoliciesBack(target, policies);
             isWhole(source, target, disk, "live:source", "live:target", both);
         }
     }

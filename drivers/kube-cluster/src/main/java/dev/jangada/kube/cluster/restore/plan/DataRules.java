@@ -110,7 +110,7 @@ final class DataRules {
         this.target = target;
         this.inventory = inventory;
         this.sameCluster = sameCluster;
-        this.nodes = new VolumeNodes(target);
+        this.nodes = new VolumeNodes(target, objects);
         this.classes = new StorageClasses(target, objects);
     }
 

@@ -205,17 +205,7 @@ final class TargetDifferences {
         List<KubeObject> nodes =
                 placements.isEmpty() ? List.of() : all(RestoredKinds.NODE).orElse(List.of());
         var labels = new TreeMap<String, JsonNode>();
-        for (KubeObject node : nodes) {
-            ObjectNode own = node.tree().withObject("/metadata/labels");
-            // A restored Node adds the labels that the existing one lacks.
-            inSource(node.key())
-                    .filter(_ -> context.objects().isRestored(node.key()))
-                    .ifPresent(stored -> stored.tree()
-                            .at("/metadata/labels")
-                            .properties()
-                            .forEach(label -> own.putIfAbsent(label.getKey(), label.getValue())));
-            labels.put(node.name(), own);
-        }
+        nodes.forEach(node -> labels.put(node.name(), VolumeNodes.labelsAfterRestore(node, context.objects())));
         placements.entrySet().stream()
                 .filter(placement -> !labels.isEmpty()
                         && labels.entrySet().stream()

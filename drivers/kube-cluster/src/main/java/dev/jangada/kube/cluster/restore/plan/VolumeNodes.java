@@ -1,24 +1,49 @@
 package dev.jangada.kube.cluster.restore.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.source.SourceObjects;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.NodeAffinity;
+import dev.jangada.kube.model.KubeObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Whether the target still has the nodes that its volumes are tied to. Lists the nodes once, when needed. Thread-safe. */
 final class VolumeNodes {
     private final RestoreTarget target;
+    private final Function<KubeObject, JsonNode> labelsOf;
     private final Map<String, JsonNode> labels = new HashMap<>();
     private boolean isRead;
     private boolean isKnown = true;
 
     VolumeNodes(RestoreTarget target) {
+        this(target, node -> node.tree().at("/metadata/labels"));
+    }
+
+    /** The nodes as a restore of some objects leaves them. */
+    VolumeNodes(RestoreTarget target, SourceObjects restored) {
+        this(target, node -> labelsAfterRestore(node, restored));
+    }
+
+    private VolumeNodes(RestoreTarget target, Function<KubeObject, JsonNode> labelsOf) {
         this.target = target;
+        this.labelsOf = labelsOf;
+    }
+
+    /** A restored Node adds the labels that the existing one lacks. */
+    static JsonNode labelsAfterRestore(KubeObject node, SourceObjects restored) {
+        ObjectNode own = node.tree().withObject("/metadata/labels");
+        if (restored.isRestored(node.key())) {
+            restored.get(node.key())
+                    .ifPresent(stored -> stored.tree().at("/metadata/labels").forEachEntry(own::putIfAbsent));
+        }
+        return own;
     }
 
     synchronized int count() {
@@ -49,9 +74,7 @@ final class VolumeNodes {
         if (!isRead) {
             isRead = true;
             isKnown = TargetInventory.readAll(
-                    target.source(),
-                    RestoredKinds.NODE,
-                    node -> labels.put(node.name(), node.tree().at("/metadata/labels")));
+                    target.source(), RestoredKinds.NODE, node -> labels.put(node.name(), labelsOf.apply(node)));
         }
     }
 }
