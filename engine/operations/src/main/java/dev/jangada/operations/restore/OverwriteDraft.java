@@ -22,6 +22,7 @@ import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.Origin;
@@ -30,6 +31,7 @@ import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,6 +146,7 @@ final class OverwriteDraft {
         if (!isForced) {
             requireNoFlaws();
             requireWholeDatabases();
+            requireWholeServers();
         }
         VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
         noteOlderThan(newest);
@@ -191,6 +194,28 @@ final class OverwriteDraft {
                                 kind.title(),
                                 forcedCommand());
                     });
+        }
+    }
+
+    /** PostgreSQL may have its write-ahead log on a volume of its own. */
+    private void requireWholeServers() {
+        Overwrite first = overwrites.getFirst();
+        if (!first.from().equals(first.to()) || !first.data().paths().isEmpty()) {
+            return;
+        }
+        var kept = new HashSet<>(pvcs.all());
+        overwrites.forEach(each -> kept.remove(each.to().name()));
+        List<VolumeBackup> others = volumes.all().values().stream()
+                .filter(backup -> backup.name().namespace().equals(namespace)
+                        && kept.contains(backup.name().name()))
+                .toList();
+        List<VolumeName> rest = UnfitCopies.restOfServers(volumes.store(), backups, others);
+        if (!rest.isEmpty()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    VolumeRestoreWarning.SERVER_VOLUME_LEFT_OUT,
+                    MissingVolumes.some(rest.stream().map(VolumeName::toString).toList()),
+                    forcedCommand());
         }
     }
 

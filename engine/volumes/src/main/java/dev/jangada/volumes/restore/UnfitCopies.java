@@ -38,6 +38,7 @@ public final class UnfitCopies {
     private static final int MAX_DIRECTORIES = 50;
 
     private static final String GALERA_FILE = "grastate[.]dat";
+    private static final String WAL_DIRECTORY = "archive_status";
     private static final Pattern MAY_BOOTSTRAP = Pattern.compile("safe_to_bootstrap: *1");
 
     /**
@@ -45,8 +46,9 @@ public final class UnfitCopies {
      *
      * @param pod the name of a Pod that used it
      * @param isClient whether only the image of that Pod has shown its database
+     * @param isWal whether it has the write-ahead log of PostgreSQL, without its data
      */
-    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby, boolean isClient) {
+    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby, boolean isClient, boolean isWal) {
 
         String name() {
             return summary.name().toString();
@@ -79,6 +81,15 @@ public final class UnfitCopies {
 
         Optional<String> server() {
             return summary.database().filter(product -> !isClient && !DatabaseKind.isEmbedded(product));
+        }
+
+        /** Whether one has the data of a server, and the other its log. Two data directories may be a database and a copy of it. */
+        boolean sharesServerWith(Part other) {
+            return pod.equals(other.pod)
+                    && summary.database().equals(other.summary.database())
+                    && isWal != other.isWal
+                    && !isClient
+                    && !other.isClient;
         }
 
         /** The same for the PVCs of one claim template of a StatefulSet. */
@@ -130,6 +141,32 @@ public final class UnfitCopies {
         return findings;
     }
 
+    /** Those of some other volumes that have the write-ahead log or the data that belongs to a restored one. */
+    public static List<VolumeName> restOfServers(
+            VolumeStore store, List<VolumeBackup> restored, List<VolumeBackup> others) {
+        List<Part> own = ofPostgresql(store, restored).toList();
+        return ofPostgresql(store, own.isEmpty() ? List.of() : others)
+                .filter(other -> own.stream().anyMatch(other::sharesServerWith))
+                .map(other -> other.summary().name())
+                .toList();
+    }
+
+    private static Stream<Part> ofPostgresql(VolumeStore store, List<VolumeBackup> backups) {
+        return backups.stream().filter(UnfitCopies::isPostgresql).flatMap(backup -> part(store, backup).stream());
+    }
+
+    private static boolean isPostgresql(VolumeBackup backup) {
+        return backup.hasFiles() && backup.summary().database().equals(Optional.of(DatabaseKind.POSTGRESQL.title()));
+    }
+
+    /** In a data directory, PG_VERSION is nearer to the top than the log. */
+    private static boolean isWal(VolumeStore store, VolumeBackup backup) {
+        return isPostgresql(backup)
+                && locate(store, backup, "PG_VERSION|" + WAL_DIRECTORY)
+                        .filter(path -> path.endsWith(WAL_DIRECTORY))
+                        .isPresent();
+    }
+
     /** Members wait for each other, unless one was the last to stop. A single one joins those that have survived. */
     private static Optional<Finding> galera(VolumeStore store, List<VolumeBackup> namespace) {
         var states = new TreeMap<VolumeName, String>();
@@ -167,7 +204,8 @@ public final class UnfitCopies {
                                             .database()
                                             .filter(DatabaseServer::isProduct)
                                             .isPresent()
-                                    && !has(store, backup, DatabaseKind.ALL_NAMES)));
+                                    && !has(store, backup, DatabaseKind.ALL_NAMES),
+                            isWal(store, backup)));
         } catch (Problem reportedByTheRestore) {
             return Optional.empty();
         }
@@ -191,7 +229,11 @@ public final class UnfitCopies {
                     .toList();
             Consumer<VolumeRestoreWarning> note = message -> found.computeIfAbsent(message, _ -> new TreeSet<>())
                     .add(part.summary().name());
-            if (standbys.contains(part.pod())) {
+            if (parts.stream()
+                    .anyMatch(other ->
+                            part.sharesServerWith(other) && !part.origin().equals(other.origin()))) {
+                note.accept(VolumeRestoreWarning.SERVER_VOLUMES_APART);
+            } else if (standbys.contains(part.pod())) {
                 // Others, such as Redis, copy all data again by themselves.
                 if (!peers.isEmpty()
                         && part.server().filter(DatabaseServer::isProduct).isPresent()) {

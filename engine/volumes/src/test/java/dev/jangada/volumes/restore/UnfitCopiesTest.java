@@ -50,7 +50,8 @@ final class UnfitCopiesTest {
                         "test"),
                 fields[0],
                 fields[0].equals("standby"),
-                flags.contains("client"));
+                flags.contains("client"),
+                flags.contains("wal"));
     }
 
     @ParameterizedTest
@@ -72,6 +73,11 @@ final class UnfitCopiesTest {
             db:PostgreSQL:9 web::1:idle,                                              FILES_BEHIND
             db:Redis/Valkey:1 standby:Redis/Valkey:2,
             db:PostgreSQL:2 db::1,
+            db:PostgreSQL:1 db:PostgreSQL:1:wal,
+            db:PostgreSQL:1 db:PostgreSQL:1:wal+other-run,                            SERVER_VOLUMES_APART
+            db:PostgreSQL:1 db:PostgreSQL:1:other-run,
+            db:PostgreSQL:1 db:PostgreSQL:1:client+other-run,
+            db:PostgreSQL:1 two:PostgreSQL:2:wal+other-run,
             db:Prometheus:2 web::1,
             db-0:etcd:1 db-1:etcd:2,                                                  MEMBERS_APART
             one-0:etcd:1 two-0:etcd:2,

@@ -10,6 +10,8 @@ import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.hosts.Workstation;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.problem.Remark;
@@ -22,6 +24,7 @@ import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.PodConstraints;
 import dev.jangada.volumes.store.StoredDump;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
@@ -47,6 +50,7 @@ import java.util.OptionalLong;
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
  * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on. Those that begin with {@code galera} are paused members of a Galera cluster, which {@code galera-last} may bootstrap.
+ * {@code pgdata} and {@code pgwal} have the data and the log of one PostgreSQL server.
  */
 public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
@@ -181,9 +185,11 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
             boolean hasBuiltInDump) {
         boolean isDump = name.name().contains(".");
         boolean isGalera = name.name().startsWith("galera");
+        boolean isPostgres = name.name().matches("pgdata|pgwal");
         Optional<String> database = Optional.of("MongoDB")
                 .filter(_ -> name.name().matches("mongo|.*\\.pod"))
-                .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera));
+                .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera))
+                .or(() -> Optional.of("PostgreSQL").filter(_ -> isPostgres));
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
         var file = new NodeAttributes(0640, started, started, started, 999, 2000, "", "");
@@ -204,6 +210,12 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                                         .getBytes(StandardCharsets.UTF_8));
                         data.file("ibdata1", file, LOGO);
                         data.file("ib_logfile0", file, LOGO);
+                    }
+                    if (name.name().equals("pgdata")) {
+                        data.file("PG_VERSION", file, LOGO);
+                    } else if (isPostgres) {
+                        data.directory("archive_status", NodeAttributes.of(0700, started))
+                                .close();
                     }
                     data.file("motd.txt", file, motd);
                     data.symlink("link\033[2J", NodeAttributes.of(0777, started), "/etc/passwd");
@@ -229,7 +241,18 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     Membership.NONE);
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
-            return writer.finish(VolumeRecord.withoutClaim(summary, "node1", dumps, warnings));
+            return writer.finish(new VolumeRecord(
+                    summary,
+                    Optional.empty(),
+                    Optional.empty(),
+                    "node1",
+                    Optional.of(new PodConstraints("pg-1", Json.object())).filter(_ -> isPostgres),
+                    0,
+                    "",
+                    dumps,
+                    warnings,
+                    ExcludedPaths.NONE,
+                    Optional.empty()));
         }
     }
 }

@@ -253,6 +253,39 @@ class VolumeSetsTest {
         assertThat(heldAmong(own, 40, "galera-lost", "galera-gone")).hasSize(2);
     }
 
+    @Test
+    void theDataAndTheLogOfPostgresqlAreRestoredOnlyTogether(@TempDir Path folder) throws IOException {
+        cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", "ledger")));
+        for (String name : List.of("pgdata", "pgwal")) {
+            cluster.apply(BackupFixture.json(PV.formatted(name)));
+            cluster.apply(BackupFixture.json(PVC.formatted(name).replace("shop", "ledger")));
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        String both = own.backUp(
+                Instant.now().minus(Duration.ofHours(2)), List.of("ledger/pgdata", "ledger/pgwal"), List.of());
+        var _ = own.backUp(Instant.now().minus(Duration.ofHours(1)), List.of("ledger/pgdata"), List.of());
+        cluster.kubectl(
+                "wait", "pvc", "--all", "-n", "ledger", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
+        Function<String, CliResult> plan =
+                words -> own.fixture().run(("volumes restore -n ledger --dry-run --from=backup:" + words).split(" "));
+
+        Map.of(
+                        both + " pgdata",
+                        "also has files in ledger/pgwal",
+                        both + " pgwal",
+                        "also has files in ledger/pgdata",
+                        "latest pgdata pgwal",
+                        "its log does not fit its data")
+                .forEach((words, reason) -> {
+                    CliResult refused = plan.apply(words);
+                    assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+                    assertThat(refused.err()).containsIgnoringWhitespaces(reason);
+                    assertThat(plan.apply(words + " --force").out()).contains("ledger/pg");
+                });
+        assertThat(plan.apply(both + " pgdata pgwal").out()).contains("ledger/pgdata", "ledger/pgwal");
+    }
+
     /** Backs up Deployments with their PVCs, and returns those that a restore would keep stopped. */
     private List<String> heldAmong(StoredVolumes own, int minutesAgo, String... pvcs) {
         cluster.apply(BackupFixture.json(STORAGE_CLASS));
