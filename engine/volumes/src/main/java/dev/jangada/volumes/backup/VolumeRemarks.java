@@ -39,6 +39,7 @@ public final class VolumeRemarks {
         Set<String> codes = Stream.of(
                         HookWarning.HOOK_POST_FAILED,
                         HookWarning.HOOK_PENDING,
+                        HookWarning.HOOK_INVALID,
                         DatabaseWarning.DUMP_ROW_TOO_LARGE,
                         PlanWarning.PATH_ON_SEVERAL_NODES)
                 .map(Message::code)

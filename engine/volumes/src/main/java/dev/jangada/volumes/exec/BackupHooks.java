@@ -84,8 +84,17 @@ public final class BackupHooks {
                 .map(AnnotatedPod::of)
                 .filter(AnnotatedPod::isRunning)
                 .toList()) {
+            PodHooks hooks;
             try {
-                var hooks = new PodHooks(pod, Hook.of(pod, Hook.PRE_PREFIX), Hook.of(pod, Hook.POST_PREFIX));
+                hooks = new PodHooks(pod, Hook.of(pod, Hook.PRE_PREFIX), Hook.of(pod, Hook.POST_PREFIX));
+            } catch (Problem invalid) {
+                warnings.accept(
+                        allowed
+                                ? LocalizedMessage.of(HookWarning.HOOK_INVALID, invalid.localized())
+                                : LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString()));
+                continue;
+            }
+            try {
                 if (hooks.pre().isEmpty() && hooks.post().isEmpty()) {
                     continue;
                 }
@@ -95,8 +104,8 @@ public final class BackupHooks {
                 } else {
                     warnings.accept(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString()));
                 }
-            } catch (Problem invalid) {
-                warnings.accept(skipped(invalid));
+            } catch (Problem refused) {
+                warnings.accept(skipped(refused));
             }
         }
         return found;

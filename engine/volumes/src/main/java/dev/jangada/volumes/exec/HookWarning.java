@@ -6,6 +6,8 @@ import dev.jangada.problem.Warning;
 public enum HookWarning implements Warning {
     /** The backup is partial. */
     HOOK_POST_FAILED(Outcome.HELD_BACK),
+    /** The same. */
+    HOOK_INVALID(Outcome.HELD_BACK),
     /** The same, and the status is degraded until the hook has run. */
     HOOK_PENDING(Outcome.HELD_BACK),
     /** The status is degraded. */
@@ -17,7 +19,7 @@ public enum HookWarning implements Warning {
     HOOK_RAN_LATE(Outcome.PUT_RIGHT),
     /** The settings do not ask for hooks. */
     HOOKS_NOT_ALLOWED(Outcome.NOTED),
-    /** Hooks never count as protection, so the copy is judged by what has happened to its files. */
+    /** A freeze that would harm the node. Hooks never count as protection, so the copy is judged by what has happened to its files. */
     HOOKS_SKIPPED(Outcome.NOTED),
     /** Only with {@code on-error: Continue}; otherwise it is a failure. */
     HOOK_FAILED(Outcome.NOTED),

@@ -64,7 +64,10 @@ public final class RestoreHooks {
             }
             hook.ifPresent(_ -> warnings.add(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString())));
         } catch (Problem invalid) {
-            warnings.add(LocalizedMessage.of(HookWarning.RESTORE_HOOK_INVALID, invalid.localized()));
+            warnings.add(
+                    allowed
+                            ? LocalizedMessage.of(HookWarning.RESTORE_HOOK_INVALID, invalid.localized())
+                            : LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, pod.toString()));
         }
         return new Plan(Optional.empty(), warnings);
     }

@@ -41,6 +41,8 @@ class VolumeRemarksTest {
     @CsvSource({
         "hook-post-failed,true",
         "hook-pending,true",
+        "hook-invalid,true",
+        "hooks-skipped,false",
         "dump-row-too-large,true",
         "path-on-several-nodes,true",
         "hooks-not-allowed,false",

@@ -27,6 +27,10 @@ class AnnotationsTest {
         return Hook.of(AnnotatedPod.of(pod(annotations)), prefix).orElseThrow();
     }
 
+    private static LocalizedMessage invalid(AnnotationMessage reason, Object... arguments) {
+        return LocalizedMessage.of(HookWarning.HOOK_INVALID, LocalizedMessage.of(reason, arguments));
+    }
+
     private static LocalizedMessage skipped(AnnotationMessage reason, Object... arguments) {
         return LocalizedMessage.of(HookWarning.HOOKS_SKIPPED, LocalizedMessage.of(reason, arguments));
     }
@@ -51,7 +55,9 @@ class AnnotationsTest {
 
         assertThat(plan.hooks()).isEmpty();
         assertThat(plan.warnings())
-                .containsExactly(skipped(AnnotationMessage.ANNOTATION_INVALID_HOOK, "shop/db-0", POST, ""));
+                .containsExactly(invalid(AnnotationMessage.ANNOTATION_INVALID_HOOK, "shop/db-0", POST, ""));
+        assertThat(BackupHooks.plan(List.of(pod(POST, value)), false).warnings())
+                .containsExactly(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, "shop/db-0"));
     }
 
     /** Source: Velero, site/content/docs/main/backup-hooks.md and restore-hooks.md. */
@@ -106,7 +112,7 @@ class AnnotationsTest {
                         List.of(), List.of(LocalizedMessage.of(HookWarning.HOOKS_NOT_ALLOWED, "shop/db-0"))));
         assertThat(BackupHooks.plan(List.of(pod(PRE, "x", Hook.PRE_PREFIX + "container", "gone")), true)
                         .warnings())
-                .containsExactly(skipped(
+                .containsExactly(invalid(
                         AnnotationMessage.ANNOTATION_UNKNOWN_CONTAINER,
                         "shop/db-0",
                         Hook.PRE_PREFIX + "container",
