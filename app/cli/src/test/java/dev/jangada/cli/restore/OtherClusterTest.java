@@ -137,8 +137,11 @@ class OtherClusterTest {
             assertThat(must(move + " --dry-run --map storage-class:old-disks=typo"))
                     .containsIgnoringWhitespaces("typo, which the target lacks", "storage-class:old-disks=new-disks");
 
-            must(move + " --map " + proposed
-                    + " --map node:old=new,host:example.org=example.net,image:docker.io/bitnami=mirror.test/old");
+            String mapped = move + " --map " + proposed
+                    + " --map node:old=new,host:example.org=example.net,image:docker.io/bitnami=mirror.test/old";
+            CliResult lacking = run(mapped);
+            assertThat(lacking.code()).as(lacking.out() + lacking.err()).isEqualTo(3);
+            assertThat(lacking.out()).containsIgnoringWhitespaces("gave them: shared.");
 
             String fields =
                     "get sts/db pvc/files ingress/web -n shop -o=jsonpath={..storageClassName},{..ingressClassName},{..host},{..image},{..value},{..nodeSelector.disk},{..nodeSelector.kubernetes\\.io/hostname}";

@@ -168,7 +168,9 @@ final class TargetDifferences {
 
     private void checkBindings() {
         note(
-                RestoreMessage.BINDINGS_MISSING,
+                context.options().namespaceMapping().isEmpty()
+                        ? RestoreMessage.BINDINGS_MISSING
+                        : RestoreMessage.BINDINGS_NOT_COPIED,
                 context.objects().clusterScope().bindingsOfNamespaces().stream()
                         .filter(binding -> !context.findings().isCreated(binding.key()) && !isBound(binding))
                         .map(KubeObject::name));
