@@ -210,11 +210,10 @@ record Episode(String name, Consumer<Simulation> story) {
     }
 
     private static void accept(Simulation life, Set<String> subjects) {
-        // Another fault may have kept the change from being seen.
-        life.step(
-                "backup create",
-                Effect.BACKS_UP_VOLUMES,
-                cluster -> Commands.create(cluster, CreateBackup.Request.DEFAULT));
+        // Another fault may have kept the change from being seen, and an unconfirmed cluster's volumes are not read.
+        var first = new CreateBackup.Request(
+                CreateBackup.Request.DEFAULT.inputs(), List.of(), subjects.contains("cluster"), false);
+        life.step("backup create", Effect.BACKS_UP_VOLUMES, cluster -> Commands.create(cluster, first));
         life.endFaults();
         life.model.lastGood.accepted(subjects);
         var request = new CreateBackup.Request(

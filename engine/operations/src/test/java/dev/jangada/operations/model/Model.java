@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.format.UidTag;
 import dev.jangada.operations.Cluster;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
@@ -181,7 +182,12 @@ final class Model {
                 .map(volume -> volume.name().toString())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (effect == Effect.BACKS_UP_VOLUMES || effect == Effect.BACKS_UP_AND_APPLIES_RULES) {
-            assertThat(own).as("guarantee 1: the volumes of %s", name).isEqualTo(now.readableVolumes());
+            // The volumes of another cluster are not read until the user has confirmed it.
+            boolean isUnconfirmed = now.suspect().contains("cluster")
+                    && !UidTag.of(backup).orElseThrow().isConfirmed();
+            assertThat(own)
+                    .as("guarantee 1: the volumes of %s", name)
+                    .isEqualTo(isUnconfirmed ? Set.of() : now.readableVolumes());
         }
         own.removeIf(volume -> damage == Damage.UNNOTICED && !promise.volumes().containsKey(volume));
         own.forEach(volume -> assertThat(Objects.equals(
