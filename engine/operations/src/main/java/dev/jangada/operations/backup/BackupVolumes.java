@@ -6,17 +6,14 @@ import dev.jangada.backup.format.UidTag;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.filetree.BandwidthLimit;
-import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.model.FieldSelector;
-import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.ObjectSource;
-import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.jobs.JobNodes;
+import dev.jangada.operations.selection.VolumeSelection;
 import dev.jangada.operations.volumestate.VolumeLock;
 import dev.jangada.operations.volumestate.VolumeStateMessage;
 import dev.jangada.problem.ExitCode;
@@ -33,16 +30,13 @@ import dev.jangada.volumes.images.ImageCapture;
 import dev.jangada.volumes.images.ImageFilter;
 import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
-import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumeApi;
-import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumeOptions;
 import dev.jangada.volumes.plan.VolumePlanner;
 import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.restore.LaterWrites;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import dev.jangada.volumes.store.Origin;
-import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -106,7 +100,8 @@ public final class BackupVolumes {
         return connected(
                 Optional.empty(),
                 Optional.empty(),
-                (api, nodes) -> VolumeSurvey.unseen(VolumePlanner.plan(api, nodes, options(api))));
+                (api, nodes) ->
+                        VolumeSurvey.unseen(VolumePlanner.plan(api, nodes, new VolumeSelection(cluster).options(api))));
     }
 
     /**
@@ -116,7 +111,7 @@ public final class BackupVolumes {
      */
     public List<LaterWrites> writesAfter(WrittenVolumes written) {
         return connected(Optional.empty(), Optional.empty(), (api, nodes) -> {
-            VolumeOptions options = options(api);
+            VolumeOptions options = new VolumeSelection(cluster).options(api);
             return VolumePlanner.plan(api, nodes, options).copies().stream()
                     .flatMap(copy -> written
                             .find(copy.volume().uid())
@@ -127,7 +122,7 @@ public final class BackupVolumes {
     }
 
     private VolumeSurvey survey(VolumeApi api, NodeHosts nodes, boolean withSizes) {
-        VolumeOptions options = options(api);
+        VolumeOptions options = new VolumeSelection(cluster).options(api);
         return VolumeSurvey.of(VolumePlanner.plan(api, nodes, options), nodes, options.system(), withSizes);
     }
 
@@ -166,7 +161,7 @@ public final class BackupVolumes {
                         var request = new VolumeBackupRun.Request(
                                 origin,
                                 isLimited,
-                                options(api),
+                                new VolumeSelection(cluster).options(api),
                                 transfer(),
                                 cluster.stateFolder(),
                                 settings.timeout(),
@@ -231,14 +226,6 @@ public final class BackupVolumes {
         }
     }
 
-    /** The bound PVCs that nothing excludes. */
-    public List<String> wanted(LiveSource live) {
-        var api = new VolumeApi(live);
-        return VolumePlanner.wanted(api, options(api)).stream()
-                .map(VolumeName::toString)
-                .toList();
-    }
-
     /** A backup of some namespaces has the images of the one before it. */
     private Optional<ImageCapture.Request> images(Repository repository, Backup backup) {
         Supplier<ObjectSource> objects = () -> new Backups(repository).open(backup);
@@ -285,29 +272,6 @@ public final class BackupVolumes {
                 return work.apply(api, nodes);
             }
         }
-    }
-
-    private VolumeOptions options(VolumeApi api) {
-        var backup = new BackupSelection(
-                cluster.settings().selection(), cluster.api().overrides().namespaces());
-        return new VolumeOptions(
-                backup.selection(Optional.of(api.live().kinds())),
-                Selection.ALL
-                        .withNamespaces(globs(settings.includeNamespaces()), globs(settings.excludeNamespaces()))
-                        .withSelectors(settings.selector(), FieldSelector.ALL),
-                globs(settings.excludeClaims()),
-                globs(settings.excludeStorageClasses()),
-                ExcludedPaths.of(settings.excludePaths()),
-                settings.onlyAnnotated(),
-                settings.hooks(),
-                settings.snapshots(),
-                new PauseRules(settings.maxPause(), settings.pauseTogether()),
-                settings.databaseCommands(),
-                new SystemDirectories(settings.allowHostPaths()));
-    }
-
-    private static List<Glob> globs(List<String> words) {
-        return words.stream().map(Glob::of).toList();
     }
 
     private Transfer transfer() {

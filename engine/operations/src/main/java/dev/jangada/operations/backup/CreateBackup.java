@@ -22,6 +22,7 @@ import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.selection.BackupSelection;
 import dev.jangada.operations.source.NamespaceAccess;
 import dev.jangada.operations.volumestate.PendingHooks;
 import dev.jangada.operations.workstation.AwaitedCluster;

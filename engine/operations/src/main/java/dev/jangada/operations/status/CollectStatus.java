@@ -23,9 +23,9 @@ import dev.jangada.operations.access.HostFinder;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.UserPrompt;
-import dev.jangada.operations.backup.BackupVolumes;
 import dev.jangada.operations.movestate.Moves;
 import dev.jangada.operations.procedure.ProcedureFinder;
+import dev.jangada.operations.selection.VolumeSelection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Observation;
@@ -243,7 +243,7 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 live,
                 kind -> ObjectNames.of(live, kind),
                 cluster.settings().volumes().isUndecided()
-                        ? Optional.of(() -> new BackupVolumes(cluster).wanted(live))
+                        ? Optional.of(() -> new VolumeSelection(cluster).wanted(live))
                         : Optional.empty(),
                 live.clientCertificateEnds(),
                 live.replacedServer());

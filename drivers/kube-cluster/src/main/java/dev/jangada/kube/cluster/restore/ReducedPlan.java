@@ -1,7 +1,7 @@
 package dev.jangada.kube.cluster.restore;
 
 import dev.jangada.files.journal.JournalFolder;
-import dev.jangada.kube.cluster.restore.data.MissingPvcs;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
@@ -69,7 +69,7 @@ public final class ReducedPlan {
                                 entry.source().name())
                         .flatMap(set -> pvcs.stream()
                                 .filter(pvc -> pvc.namespace().equals(entry.namespace())
-                                        && MissingPvcs.belongsToReplica(set.tree(), pvc.name()))
+                                        && PodTemplates.belongsToReplica(set.tree(), pvc.name()))
                                 .min(Comparator.naturalOrder()))
                         .ifPresent(pvc ->
                                 withoutData.put(entry.target(), Reason.of(RestoreMessage.PVC_DESELECTED, pvc.path()))));

@@ -82,6 +82,16 @@ public final class PodTemplates {
                 .findFirst();
     }
 
+    /** Whether a PVC comes from a claim template, for one of the replicas that a StatefulSet wants. */
+    public static boolean belongsToReplica(JsonNode set, String pvc) {
+        long first = set.at("/spec/ordinals/start").asLong(0);
+        long end = first + set.at("/spec/replicas").asLong(1);
+        return ordinal(set, pvc)
+                .map(Double::parseDouble)
+                .filter(ordinal -> ordinal >= first && ordinal < end)
+                .isPresent();
+    }
+
     /** Whether a Pod, or the Pods of a workload, mount a PVC of their namespace. */
     public static boolean mounts(JsonNode workload, String pvc) {
         return namedPvcs(workload).contains(pvc) || ordinal(workload, pvc).isPresent();

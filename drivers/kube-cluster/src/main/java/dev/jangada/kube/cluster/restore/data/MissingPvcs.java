@@ -57,18 +57,8 @@ public final class MissingPvcs {
                 .map(template -> namespace + "/" + template.at("/metadata/name").asText() + "-" + desired.name() + "-")
                 .flatMap(prefix -> paths.subSet(prefix, prefix + Character.MAX_VALUE).stream())
                 .map(path -> new ObjectKey(RestoredKinds.PVC, namespace, path.substring(namespace.length() + 1)))
-                .filter(pvc -> belongsToReplica(set, pvc.name()) && isStillMissing.test(pvc))
+                .filter(pvc -> PodTemplates.belongsToReplica(set, pvc.name()) && isStillMissing.test(pvc))
                 .findFirst()
                 .map(pvc -> Reason.of(RestoreMessage.CREATES_EMPTY_PVC, pvc.path()));
-    }
-
-    /** Whether a StatefulSet creates a PVC of this name for one of its replicas. */
-    public static boolean belongsToReplica(JsonNode set, String pvc) {
-        long first = set.at("/spec/ordinals/start").asLong(0);
-        long end = first + set.at("/spec/replicas").asLong(1);
-        return PodTemplates.ordinal(set, pvc)
-                .map(Double::parseDouble)
-                .filter(ordinal -> ordinal >= first && ordinal < end)
-                .isPresent();
     }
 }

@@ -1,4 +1,4 @@
-package dev.jangada.operations.backup;
+package dev.jangada.operations.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

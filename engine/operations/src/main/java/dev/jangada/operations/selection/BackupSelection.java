@@ -1,4 +1,4 @@
-package dev.jangada.operations.backup;
+package dev.jangada.operations.selection;
 
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.Glob;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param settings {@code selection} of {@code jangada.yaml}
  * @param namespaces the namespaces that the caller passes, which replace those of the settings; empty for none
  */
-record BackupSelection(SelectionSettings settings, List<String> namespaces) {
+public record BackupSelection(SelectionSettings settings, List<String> namespaces) {
 
     /**
      * The selection.
@@ -26,7 +26,7 @@ record BackupSelection(SelectionSettings settings, List<String> namespaces) {
      * @param api the kinds of the cluster, by which short names are known
      * @throws Problem if a kind is named that the cluster does not have
      */
-    Selection selection(Optional<KindCatalog> api) {
+    public Selection selection(Optional<KindCatalog> api) {
         return Selection.ALL
                 .withKinds(kinds(settings.includeKinds(), api), kinds(settings.excludeKinds(), api))
                 .withNamespaces(
@@ -37,7 +37,7 @@ record BackupSelection(SelectionSettings settings, List<String> namespaces) {
     }
 
     /** Whether the caller selects other namespaces than the settings, so that this is not one of the cluster's regular backups. */
-    boolean isPart() {
+    public boolean isPart() {
         Set<String> passed = Set.copyOf(namespaces);
         return !passed.isEmpty() && !passed.contains("*") && !passed.equals(Set.copyOf(settings.includeNamespaces()));
     }
