@@ -255,6 +255,8 @@ class SuggestedCommandsTest {
         }
         advice.solve(FindingType.MANUAL_VOLUMES_FAILED);
         advice.solve(FindingType.VOLUME_HELD);
+        // The stored backups are not of the cluster that runs.
+        user.must("backup", "create", "--new-cluster");
         configure("volumes: true");
         advice.solve(FindingType.VOLUMES_TOO_OLD);
     }

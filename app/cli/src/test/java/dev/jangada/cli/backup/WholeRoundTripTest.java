@@ -104,16 +104,19 @@ final class WholeRoundTripTest {
                                         "Node", node.at("/metadata/name").asText()));
             }
             String kubeconfig = target.kubeconfig().toString();
-            CliResult restored =
-                    fixture.run("restore", "--from", "backup:latest", "--yes", "--kubeconfig", kubeconfig, "-v");
+            CliResult restored = fixture.run(
+                    "restore", "--from", "backup:latest", "--yes", "--force", "--kubeconfig", kubeconfig, "-v");
             assertThat(restored.code()).as(restored.out() + restored.err()).isZero();
             assertThat(restored.err())
                     .contains("Recorded in the repository")
                     .contains("jangada backup evidence --config");
             theRestoreIsEvidence(kubeconfig);
             CliResult diff = fixture.run("diff", "backup:latest", "live", "--kubeconfig", kubeconfig);
-            assertThat(diff.code()).as(diff.out() + diff.err()).isZero();
-            assertThat(diff.out()).contains("No differences");
+            assertThat(diff.out()).as(diff.err()).contains("0 added, 0 removed");
+            assertThat(diff.out().lines().filter(line -> line.startsWith(" ")))
+                    .as("only the volumes differ, because another cluster never owns them")
+                    .isNotEmpty()
+                    .allMatch(line -> line.matches(" +spec.persistentVolumeReclaimPolicy: .* .Retain."));
             assertThat(target.api().get(CONFIG + "/mare-baixa").at("/data/mare").asText())
                     .isEqualTo("baixa");
             aRehearsalIsToldApart(target);
@@ -133,7 +136,7 @@ final class WholeRoundTripTest {
                         Stream.of("--kubeconfig", target.kubeconfig().toString()))
                 .toArray(String[]::new));
         assertThat(elsewhere.code()).as(elsewhere.out() + elsewhere.err()).isZero();
-        assertThat(elsewhere.out()).contains("Options: -n " + HARBOUR + " --stopped");
+        assertThat(elsewhere.out()).contains("Options: -n " + HARBOUR + " --volumes provision --stopped");
         assertThat(fixture.must("backup", "evidence")).contains("1 restore, 1 test restore", "Last test restore: ");
     }
 

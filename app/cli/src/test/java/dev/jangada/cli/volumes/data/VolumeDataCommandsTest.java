@@ -636,6 +636,8 @@ class VolumeDataCommandsTest {
     void aScheduledRunMaintainsTheVolumesAndNotifiesEachChange(@SmallCluster ControlPlane cluster) throws IOException {
         try (FakeReceiver receiver = FakeReceiver.start()) {
             fixture = BackupFixture.onDirectory(folder, cluster.kubeconfig());
+            // The stored backups are not of the cluster that runs.
+            fixture.must("backup", "create", "--new-cluster");
             Files.writeString(
                     folder.resolve("jangada.yaml"),
                     """
