@@ -2,7 +2,7 @@
 # Finds the tools of the build, takes missing ones from conda-forge, or says how to install them. Read by ./mvnw, ./jangada,
 # .mvn/find-jdk and lab/parts. Plain sh with few other programs, so that a minimal system gets as far as the message.
 
-maven_version=3.9.16
+maven_version=3.10.3
 # What the Maven plugin needs that fetches that version.
 lowest_maven=3.6.3
 build_cache=${XDG_CACHE_HOME:-$HOME/.cache}/jangada-build
@@ -96,12 +96,12 @@ find_maven() (
   pinned=$build_cache/apache-maven-$maven_version/bin/mvn
   if [ -x "$pinned" ]; then
     echo "$pinned"
-  elif [ ! -e "$build_cache/maven-$maven_version/.complete" ] && has mvn && { [ -z "${JAVA_HOME:-}" ] ||
+  elif [ ! -e "$build_cache/maven/.complete" ] && has mvn && { [ -z "${JAVA_HOME:-}" ] ||
     at_least "$(cd / && mvn -v 2>/dev/null | sed -n 's/.*Apache Maven \([0-9][0-9.]*\).*/\1/p')" "$lowest_maven"; }; then
     command -v mvn
   else
-    # Its only dependency is a JDK.
-    environment=$(from_conda "maven-$maven_version" "maven=$maven_version" --no-deps) && echo "$environment/bin/mvn"
+    # Its only dependency is a JDK. conda-forge may not have the pinned version yet.
+    environment=$(from_conda maven maven=3 --no-deps) && echo "$environment/bin/mvn"
   fi
 )
 
@@ -167,7 +167,7 @@ lacks() {
 
 # Replaces an installed Maven in $maven with the pinned one, which it fetches by its coordinates.
 pin_maven() {
-  case $maven in "$build_cache"/*) return ;; esac
+  case $maven in "$build_cache"/apache-maven-*) return ;; esac
   say "fetching Maven $maven_version (once)" "baixando o Maven $maven_version (uma única vez)"
   mkdir -p "$build_cache"
   pinned=apache-maven-$maven_version

@@ -1,5 +1,5 @@
 name: Tools
-description: Installs a JDK and micromamba, and restores the caches. The scripts of the repository get everything else.
+description: Installs a JDK, Python, Node.js and micromamba, and restores the caches. The scripts of the repository get everything else.
 inputs:
   programs:
     description: The tests whose programs the cache holds, "core", a slice, "full" or "none"
@@ -12,6 +12,12 @@ runs:
         distribution: temurin
         java-version: "25"
         check-latest: true
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-node@v5
+      with:
+        node-version: "26"
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none

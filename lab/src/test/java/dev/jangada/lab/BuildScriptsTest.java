@@ -20,7 +20,7 @@ final class BuildScriptsTest {
 
     /** All that the scripts may use: there is no awk, sudo or apt. */
     private static final String PROGRAMS =
-            "bash cat chmod cp cut dirname env find flock grep head mkdir mktemp readlink rm sed sh sha256sum sort tee uname";
+            "bash cat chmod cp cut dirname env find flock grep head mkdir mktemp mv readlink rm sed sh sha256sum sort tee uname";
 
     private static final String JDK =
             "mkdir -p $jdk/bin; : >$jdk/bin/javac; chmod +x $jdk/bin/javac; echo 'JAVA_VERSION=\"25.0.2\"' >$jdk/release";
@@ -153,10 +153,19 @@ final class BuildScriptsTest {
         program("bin/" + client, "mkdir -p \"$5/lib/jvm/bin\"; exit 1");
         assertThat(run("./mvnw").stderr()).contains("openjdk=25 could not be fetched");
         program("maven", "echo \"$JAVA_HOME $*\"");
+        // The Maven of conda-forge only fetches the pinned one, as any other does.
+        program(
+                "fetcher",
+                ". \"$HOME/../version\"; mkdir -p \"apache-maven-$maven_version/bin\";"
+                        + " cp \"$HOME/../maven\" \"apache-maven-$maven_version/bin/mvn\"");
+        program(
+                "version",
+                "maven_version="
+                        + run(". .mvn/tools.sh; echo $maven_version").orFail().strip());
         program(
                 "bin/" + client,
                 "echo \"$6 $7 $8 $9\" >>\"$HOME/asked\"; jdk=$5/lib/jvm; " + JDK
-                        + "; mkdir $5/bin; cp $HOME/../maven $5/bin/mvn");
+                        + "; mkdir $5/bin; cp $HOME/../fetcher $5/bin/mvn");
 
         assertThat(run("./mvnw test").stderr()).contains("fetching openjdk=25 from conda-forge");
         CommandResult again = run("./mvnw test");
