@@ -87,8 +87,11 @@ final class ListeningServer implements AutoCloseable {
                         .setMaxLineLength(LONGEST_LINE)
                         .setMaxHeaderCount(MOST_HEADERS)
                         .build())
-                .setH2Config(
-                        H2Config.custom().setMaxHeaderListSize(LARGEST_HEAD).build())
+                .setH2Config(H2Config.custom()
+                        // The default suits only clients: the library refuses it for a server.
+                        .setPushEnabled(false)
+                        .setMaxHeaderListSize(LARGEST_HEAD)
+                        .build())
                 // Warnings are in the user's language, and clients of Go read headers as UTF-8.
                 .setCharset(CharCodingConfig.custom()
                         .setCharset(StandardCharsets.UTF_8)
