@@ -167,17 +167,16 @@ final class ScalarWriter {
         int to = inner;
         while (wire.at < inner) {
             int tag = wire.tag(inner);
-            if (tag == FIRST_VARINT) {
-                type = wire.varint(inner);
-            } else if (tag == SECOND_VARINT) {
-                number = wire.varint(inner);
-            } else if (tag == THIRD_BYTES) {
-                int size = wire.length(inner);
-                from = wire.at;
-                to = from + size;
-                wire.at = to;
-            } else {
-                wire.skip(tag & 7, inner);
+            switch (tag) {
+                case FIRST_VARINT -> type = wire.varint(inner);
+                case SECOND_VARINT -> number = wire.varint(inner);
+                case THIRD_BYTES -> {
+                    int size = wire.length(inner);
+                    from = wire.at;
+                    to = from + size;
+                    wire.at = to;
+                }
+                default -> wire.skip(tag & 7, inner);
             }
         }
         if (type == 0) {
