@@ -13,7 +13,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
-import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.read.SnapshotTree;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -146,19 +145,24 @@ public final class Export {
     private void add(TarStream tar, SnapshotTree tree, String path, Node node, OutputStream out) {
         NodeAttributes attributes = node.attributes();
         try {
-            if (node.type() == NodeType.FILE) {
-                tar.file(path, attributes, node.size());
-                tree.copy(node, out);
-                tar.endFile(node.size());
-            } else if (node.type() == NodeType.DIRECTORY) {
-                // Only directories of hosts have a time.
-                tar.directory(
-                        path,
-                        attributes.modified().equals(Instant.EPOCH)
-                                ? NodeAttributes.of(attributes.permissions(), backup.time())
-                                : attributes);
-            } else if (node.type() == NodeType.SYMLINK) {
-                tar.link(path, attributes, node.linkTarget());
+            switch (node.type()) {
+                case FILE -> {
+                    tar.file(path, attributes, node.size());
+                    tree.copy(node, out);
+                    tar.endFile(node.size());
+                }
+                case DIRECTORY -> {
+                    // Only directories of hosts have a time.
+                    tar.directory(
+                            path,
+                            attributes.modified().equals(Instant.EPOCH)
+                                    ? NodeAttributes.of(attributes.permissions(), backup.time())
+                                    : attributes);
+                }
+                case SYMLINK -> {
+                    tar.link(path, attributes, node.linkTarget());
+                }
+                default -> {}
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -44,7 +44,9 @@ public final class WalHistory implements ChangeReader {
     /** Revision, lease TTL, position, whether it is a deletion, and the length of what follows. */
     private static final int HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
 
+    @SuppressWarnings("MustBeClosedChecker") // This object closes it.
     private final Arena arena = Arena.ofShared();
+
     private final NavigableMap<Long, Instant> renewals = new TreeMap<>();
     private final LeaseClock clock = new LeaseClock(_ -> {});
     private final Instant copied;

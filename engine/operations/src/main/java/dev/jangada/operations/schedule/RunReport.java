@@ -126,14 +126,14 @@ final class RunReport implements AutoCloseable {
         status = Optional.of(seen);
         notifier.check(() -> seen);
         writeMetrics(textfile -> StatusMetrics.write(seen, textfile));
-        if (part == Part.VOLUMES) {
-            readBackups()
-                    .flatMap(BackupStatus::volumes)
-                    .ifPresent(volumes -> writeMetrics(textfile -> VolumeMetrics.write(name, volumes, textfile)));
-        } else if (part == Part.DRILL) {
-            writeDrillMetrics();
-        } else if (part == Part.BACKUP) {
-            readBackups().ifPresent(this::updateUnscheduledMetrics);
+        switch (part) {
+            case VOLUMES ->
+                readBackups()
+                        .flatMap(BackupStatus::volumes)
+                        .ifPresent(volumes -> writeMetrics(textfile -> VolumeMetrics.write(name, volumes, textfile)));
+            case DRILL -> writeDrillMetrics();
+            case BACKUP -> readBackups().ifPresent(this::updateUnscheduledMetrics);
+            default -> {}
         }
         Objects.requireNonNull(opened.get())
                 .ifPresent(open -> publish(new StatusPublisher(cluster, name, open, cluster.clock()), part, seen));

@@ -93,6 +93,7 @@ public final class BoltFile implements AutoCloseable {
      *
      * @param name the name for messages
      */
+    @SuppressWarnings("MustBeClosedChecker") // The result closes the arena.
     public static BoltFile map(FileChannel channel, String name) throws IOException {
         if (channel.size() == 0) {
             throw new Problem(ExitCode.CORRUPT, BoltMessage.EMPTY, name);

@@ -16,7 +16,9 @@ final class PageWriter implements AutoCloseable {
     private final BackgroundSync sync;
     private final int pageSize;
     // Shared, because the thread that creates a file need not be the one that writes it.
+    @SuppressWarnings("MustBeClosedChecker") // This object closes it.
     private final Arena arena = Arena.ofShared();
+
     private final MemorySegment buffer = arena.allocate(BUFFER, 64);
     private final ByteBuffer view = buffer.asByteBuffer();
     private int filled;

@@ -40,7 +40,10 @@ public final class Wal implements AutoCloseable {
 
     private final Path directory;
     private final long after;
+
+    @SuppressWarnings("MustBeClosedChecker") // This object closes it.
     private final Arena arena = Arena.ofShared();
+
     private final List<WalFile> files = new ArrayList<>();
     private final List<SnapshotMark> snapshots = new ArrayList<>();
 
