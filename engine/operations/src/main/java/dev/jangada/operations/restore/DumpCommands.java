@@ -1,5 +1,6 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.source.CommandHints;
@@ -28,16 +29,17 @@ public record DumpCommands(CommandHints hints, VolumeStore store, String sourceN
      */
     public record LoadCommand(String text, boolean loads) {}
 
-    /** Whether the workload of a dump is among the selected objects of a source. A dump is stored as {@code NAME.KIND}. */
-    public static boolean hasWorkload(ObjectSource objects, Selection selection, VolumeName dump) {
+    /** The workload of a dump, if it is among the selected objects of a source. A dump is stored as {@code NAME.KIND}. */
+    public static Optional<KubeObject> workload(ObjectSource objects, Selection selection, VolumeName dump) {
         int dot = dump.name().lastIndexOf('.');
         if (dot < 0 || !selection.wantsNamespace(dump.namespace())) {
-            return false;
+            return Optional.empty();
         }
         return objects.kinds().all().stream()
                 .filter(kind -> kind.kind().equalsIgnoreCase(dump.name().substring(dot + 1)) && selection.wants(kind))
                 .flatMap(kind -> objects.get(kind, dump.namespace(), dump.name().substring(0, dot)).stream())
-                .anyMatch(selection::matches);
+                .filter(selection::matches)
+                .findFirst();
     }
 
     /**

@@ -216,16 +216,31 @@ final class SourceData implements VolumeBackups {
                     }
                     notes.addAll(dumpsOf(entry));
                 });
-        options.ifPresent(chosen -> volumes.dumps().stream()
-                .filter(backup -> !missing.contains(backup.name())
-                        && DumpCommands.hasWorkload(objects, chosen.selection(), backup.name()))
-                .forEach(backup -> notes.addAll(dumpCommands(
-                        backup,
-                        sourceName(),
-                        chosen.namespaceMapping()
-                                .getOrDefault(
-                                        backup.name().namespace(), backup.name().namespace())))));
+        options.ifPresent(chosen -> notes.addAll(aboutDumps(chosen, entries)));
         return List.copyOf(notes);
+    }
+
+    /** A database must run for its dump to be loaded, so one that starts empty is not kept stopped. */
+    private List<Reason> aboutDumps(RestoreOptions chosen, List<PlanEntry> entries) {
+        var notes = new ArrayList<Reason>();
+        var databases = new EmptyDatabases(objects, target, entries, this::backup);
+        var empty = new ArrayList<String>();
+        for (VolumeBackup dump : volumes.dumps()) {
+            VolumeName name = dump.name();
+            String namespace = chosen.namespaceMapping().getOrDefault(name.namespace(), name.namespace());
+            DumpCommands.workload(objects, chosen.selection(), name)
+                    .filter(_ -> !missing.contains(name))
+                    .ifPresent(workload -> {
+                        notes.addAll(dumpCommands(dump, sourceName(), namespace));
+                        if (!dump.summary().isBuiltInDump() && databases.startsEmpty(workload, namespace)) {
+                            empty.add(name.toString());
+                        }
+                    });
+        }
+        if (!empty.isEmpty()) {
+            notes.add(Reason.of(RestoreMessage.DATA_ONLY_IN_DUMP, MissingVolumes.some(empty)));
+        }
+        return notes;
     }
 
     /** Names the command that overwrites a PVC. For a replica, that covers all of them, because it would catch up from the others. */

@@ -33,11 +33,19 @@ public sealed interface DatabaseServer extends CheckedServer permits Postgresql,
                 .valueStream()
                 .anyMatch(status -> status.path("name").equals(container.path("name"))
                         && status.path("ready").asBoolean());
+        return Database.ofImage(Pods.imageName(container))
+                .filter(database -> database.hasOwnMethod() && isReady && serves(container));
+    }
+
+    /** Whether a container of a Pod or template runs the server of any known database. */
+    static boolean isStartedBy(JsonNode container) {
+        return Database.ofImage(Pods.imageName(container)).isPresent() && serves(container);
+    }
+
+    private static boolean serves(JsonNode container) {
         boolean hasDefaultCommand = container.path("command").isEmpty()
                 && container.at("/args/0").asText("-").matches("-.*|postgres|mysqld|mariadbd|mongod");
-        boolean serves = hasDefaultCommand || container.has("ports") || container.has("readinessProbe");
-        return Database.ofImage(Pods.imageName(container))
-                .filter(database -> database.hasOwnMethod() && isReady && serves);
+        return hasDefaultCommand || container.has("ports") || container.has("readinessProbe");
     }
 
     /**

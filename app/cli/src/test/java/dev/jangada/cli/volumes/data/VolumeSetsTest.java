@@ -286,14 +286,59 @@ class VolumeSetsTest {
         assertThat(plan.apply(both + " pgdata pgwal").out()).contains("ledger/pgdata", "ledger/pgwal");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bare      | postgres:17 | {"emptyDir":{},"name":"v"}                                | ''                            | 3
+        forced    | postgres:17 | {"emptyDir":{},"name":"v"}                                | --force                       | 0
+        client    | web         | {"emptyDir":{},"name":"v"}                                | ''                            | 0
+        on-node   | postgres:17 | {"hostPath":{"path":"/db"},"name":"v"}                    | ''                            | 0
+        new       | db          | {"persistentVolumeClaim":{"claimName":"rows"},"name":"v"} | --volumes=provision           | 3
+        stopped   | db          | {"persistentVolumeClaim":{"claimName":"rows"},"name":"v"} | --volumes=provision --stopped | 0
+        """)
+    void aDatabaseThatStartsWithoutItsDumpIsNoSuccess(
+            String namespace, String image, String volume, String options, int code, @TempDir Path folder)
+            throws IOException {
+        cluster.apply(BackupFixture.json(STORAGE_CLASS));
+        var source = new FakeSource("live:cais")
+                .add(NAMESPACE.replace("shop", namespace))
+                .add("""
+            {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"pg","namespace":"%s"},
+             "spec":{"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},
+              "spec":{"containers":[{"name":"db","image":"%s"}],"volumes":[%s]}}}}""".formatted(namespace, image, volume));
+        if (volume.contains("rows")) {
+            source.add(ofClass("rows", namespace));
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                source,
+                List.of(namespace + "/pg.statefulset"),
+                List.of(),
+                List.of());
+        String[] restore = ("restore --from=backup:latest --yes -n " + namespace + " " + options).split(" ");
+
+        CliResult first = own.fixture().run(restore);
+
+        assertThat(first.code()).as(first.out() + first.err()).isEqualTo(code);
+        assertThat(first.out()).contains("jangada volumes load " + namespace + "/pg.statefulset");
+        assertThat(own.fixture().run(restore).code())
+                .as("it may be loaded by now")
+                .isZero();
+    }
+
+    private static String ofClass(String pvc, String namespace) {
+        return PVC.formatted(pvc)
+                .replace("shop", namespace)
+                .replace("\"spec\":{", "\"spec\":{\"storageClassName\":\"disks\",");
+    }
+
     /** Backs up Deployments with their PVCs, and returns those that a restore would keep stopped. */
     private List<String> heldAmong(StoredVolumes own, int minutesAgo, String... pvcs) {
         cluster.apply(BackupFixture.json(STORAGE_CLASS));
         var source = new FakeSource("live:cais").add(NAMESPACE.replace("shop", "bank"));
         for (String name : pvcs) {
-            source.add(PVC.formatted(name)
-                    .replace("shop", "bank")
-                    .replace("\"spec\":{", "\"spec\":{\"storageClassName\":\"disks\","));
+            source.add(ofClass(name, "bank"));
             source.add(WORKLOAD.formatted("Deployment", name, "other", "", name)
                     .replace("shop", "bank")
                     .replace("\"replicas\":0", "\"replicas\":1"));

@@ -121,6 +121,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_MISSING("data-missing"),
     DATA_KEPT("data-kept", Warning.Outcome.NOTED),
     DATA_DUMP("data-dump", Warning.Outcome.NOTED),
+    DATA_ONLY_IN_DUMP("data-only-in-dump", Warning.Outcome.HELD_BACK),
     DATA_DUMP_WITHOUT_CLIENT("data-dump-without-client", Warning.Outcome.NOTED),
     DATA_HOOK_SKIPPED("data-hook-skipped", Warning.Outcome.NOTED),
     DATA_AWAITED("data-awaited"),
